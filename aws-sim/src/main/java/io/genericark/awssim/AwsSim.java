@@ -1,6 +1,7 @@
 package io.genericark.awssim;
 
 import com.sun.net.httpserver.HttpServer;
+import io.genericark.awssim.directconnect.DirectConnectService;
 import io.genericark.awssim.ec2.Ec2Service;
 import io.genericark.awssim.elbv2.Elbv2Service;
 import io.genericark.awssim.faults.CallLog;
@@ -11,6 +12,7 @@ import io.genericark.awssim.http.ControlApi;
 import io.genericark.awssim.http.FrontDoor;
 import io.genericark.awssim.iam.IamService;
 import io.genericark.awssim.imds.Imds;
+import io.genericark.awssim.route53.ResolverService;
 import io.genericark.awssim.route53.Route53Service;
 import io.genericark.awssim.s3.S3Service;
 import io.genericark.awssim.sts.StsService;
@@ -70,6 +72,10 @@ public final class AwsSim implements AutoCloseable {
                 new IamService(world, faults),
                 "route53",
                 new Route53Service(world, options.dnsDelay()),
+                "route53resolver",
+                new ResolverService(world),
+                "directconnect",
+                new DirectConnectService(world),
                 "elasticloadbalancing",
                 balancing);
         server.createContext("/", new FrontDoor(services, ec2, faults, log, world.clock()));

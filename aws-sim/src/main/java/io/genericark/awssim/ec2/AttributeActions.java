@@ -29,20 +29,25 @@ final class AttributeActions {
     /** EC2 changes one attribute in a call. */
     private static void modifyInterface(Ec2Call call) {
         EniId eni = new EniId(call.get("NetworkInterfaceId"));
-        List<String> given = Stream.of("SourceDestCheck.Value", "Description.Value", "Attachment.DeleteOnTermination")
+        List<String> given = Stream.of(
+                        "SourceDestCheck.Value",
+                        "Description.Value",
+                        "SecurityGroupId.1",
+                        "Attachment.DeleteOnTermination")
                 .filter(name -> call.parameters().find(name).isPresent())
                 .toList();
         if (given.size() != 1) {
             throw AwsError.badRequest(
                     "InvalidParameterCombination",
                     given.isEmpty()
-                            ? "No attributes specified. Source/dest check, description and attachment are simulated."
+                            ? "No attributes specified. Source/dest check, description, groups and attachment are simulated."
                             : "Fields for multiple attribute types specified: " + String.join(", ", given));
         }
         InterfaceOperations interfaces = call.region().networking();
         switch (given.getFirst()) {
             case "SourceDestCheck.Value" -> interfaces.setSourceDestCheck(eni, requestedCheck(call));
             case "Description.Value" -> interfaces.describe(eni, call.get("Description.Value"));
+            case "SecurityGroupId.1" -> SecurityGroupActions.assign(call, eni, "SecurityGroupId");
             default -> interfaces.set(new AttachmentId(call.get("Attachment.AttachmentId")), onTermination(call));
         }
         call.done();

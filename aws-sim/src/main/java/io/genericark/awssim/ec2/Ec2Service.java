@@ -89,6 +89,9 @@ public final class Ec2Service implements AwsService {
         all.putAll(InstanceActions.ALL);
         all.putAll(AttributeActions.ALL);
         all.putAll(VpcActions.ALL);
+        all.putAll(VpcPeeringActions.ALL);
+        all.putAll(SecurityGroupActions.ALL);
+        all.putAll(NetworkAclActions.ALL);
         all.putAll(GatewayActions.ALL);
         all.putAll(AddressActions.ALL);
         all.putAll(TransitGatewayActions.ALL);

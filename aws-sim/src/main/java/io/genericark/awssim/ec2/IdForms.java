@@ -40,6 +40,9 @@ final class IdForms {
             Map.entry(
                     "InternetGatewayId",
                     new Form("igw-", "InvalidInternetGatewayId.Malformed", "InvalidInternetGatewayID.NotFound")),
+            Map.entry("GroupId", new Form("sg-", "InvalidGroupId.Malformed", "InvalidGroup.NotFound")),
+            Map.entry(
+                    "NetworkAclId", new Form("acl-", "InvalidNetworkAclId.Malformed", "InvalidNetworkAclID.NotFound")),
             Map.entry("PrefixListId", new Form("pl-", "InvalidPrefixListId.Malformed", "InvalidPrefixListID.NotFound")),
             Map.entry(
                     "TransitGatewayId",

@@ -68,6 +68,14 @@ final class InstanceActions {
     private static void run(Ec2Call call) {
         LaunchParameters asked = LaunchParameters.of(call);
         List<Instance> launched = call.region().compute().run(asked.launch(), asked.count());
+        for (Instance instance : launched) {
+            List<NetworkInterface> interfaces = call.region().interfacesOf(instance.id());
+            SecurityGroupActions.assign(call, interfaces.getFirst().id(), "SecurityGroupId");
+            for (int i = 0; i < interfaces.size(); i++) {
+                SecurityGroupActions.assign(
+                        call, interfaces.get(i).id(), "NetworkInterface." + (i + 1) + ".SecurityGroupId");
+            }
+        }
         writeReservation(call, launched.getFirst());
         call.xml().set("instancesSet", launched, i -> InstanceXml.write(call, i));
     }

@@ -45,7 +45,12 @@ final class InterfaceActions {
                         call.parameters().find("PrivateIpAddress").orElse(null),
                         call.parameters().find("Description").orElse(""),
                         call.newTags("network-interface"));
-        call.xml().element("networkInterface", () -> InterfaceXml.write(call, eni));
+        SecurityGroupActions.assign(call, eni.id(), "SecurityGroupId");
+        call.xml()
+                .element(
+                        "networkInterface",
+                        () -> InterfaceXml.write(
+                                call, call.region().interfaces().get(eni.id())));
     }
 
     private static void delete(Ec2Call call) {

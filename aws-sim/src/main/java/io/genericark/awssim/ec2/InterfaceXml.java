@@ -8,7 +8,6 @@ import io.genericark.awssim.world.NetworkInterface;
 import io.genericark.awssim.world.NetworkInterface.Attachment;
 import io.genericark.awssim.world.NetworkInterface.OnTermination;
 import io.genericark.awssim.world.Zone;
-import java.util.List;
 
 /** A network interface as EC2 writes it, separately and inside an instance. */
 final class InterfaceXml {
@@ -57,7 +56,16 @@ final class InterfaceXml {
                 .text("macAddress", eni.mac())
                 .text("privateIpAddress", eni.primaryIp())
                 .text("sourceDestCheck", eni.sourceDestCheck().enabled())
-                .set("groupSet", List.of(), nothing -> {})
+                .set(
+                        "groupSet",
+                        eni.groups(),
+                        group -> xml.text("groupId", group)
+                                .text(
+                                        "groupName",
+                                        call.region()
+                                                .securityGroups()
+                                                .get(group)
+                                                .name()))
                 .set("privateIpAddressesSet", eni.privateIps(), ip -> {
                     xml.text("privateIpAddress", ip).text("primary", ip.equals(eni.primaryIp()));
                     writeElasticIp(call, eni, ip);

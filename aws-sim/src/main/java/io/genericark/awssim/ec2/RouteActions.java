@@ -10,6 +10,7 @@ import io.genericark.awssim.world.ResourceId.InstanceId;
 import io.genericark.awssim.world.ResourceId.PrefixListId;
 import io.genericark.awssim.world.ResourceId.RouteTableId;
 import io.genericark.awssim.world.ResourceId.TransitGatewayId;
+import io.genericark.awssim.world.ResourceId.VpcPeeringId;
 import io.genericark.awssim.world.RouteTarget;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class RouteActions {
     private static final List<String> DESTINATIONS =
             List.of("DestinationCidrBlock", "DestinationIpv6CidrBlock", "DestinationPrefixListId");
     private static final List<String> TARGETS =
-            List.of("NetworkInterfaceId", "InstanceId", "GatewayId", "TransitGatewayId");
+            List.of("NetworkInterfaceId", "InstanceId", "GatewayId", "TransitGatewayId", "VpcPeeringConnectionId");
 
     private RouteActions() {}
 
@@ -87,6 +88,7 @@ final class RouteActions {
         return switch (name) {
             case "NetworkInterfaceId" -> new RouteTarget.Eni(new EniId(value));
             case "TransitGatewayId" -> new RouteTarget.TransitGateway(new TransitGatewayId(value));
+            case "VpcPeeringConnectionId" -> new RouteTarget.VpcPeering(new VpcPeeringId(value));
             case "InstanceId" -> call.region().routing().targetOf(new InstanceId(value));
             default -> new RouteTarget.Gateway(new GatewayId(value));
         };

@@ -82,8 +82,7 @@ final class RouteTableFilters {
     private static Optional<String> gateway(RouteTarget target) {
         return switch (target) {
             case RouteTarget.Local local -> Optional.of("local");
-            case RouteTarget.Eni eni -> Optional.empty();
-            case RouteTarget.TransitGateway transit -> Optional.empty();
+            case RouteTarget.Eni _, RouteTarget.TransitGateway _, RouteTarget.VpcPeering _ -> Optional.empty();
             case RouteTarget.Gateway gateway -> Optional.of(gateway.id().value());
         };
     }

@@ -54,6 +54,7 @@ final class RouteTableXml {
             case RouteTarget.Local local -> call.xml().text("gatewayId", "local");
             case RouteTarget.Gateway gateway -> call.xml().text("gatewayId", gateway);
             case RouteTarget.TransitGateway gateway -> call.xml().text("transitGatewayId", gateway);
+            case RouteTarget.VpcPeering peering -> call.xml().text("vpcPeeringConnectionId", peering);
             case RouteTarget.Eni eni -> {
                 RouteTableFilters.instanceOf(call.region(), target)
                         .ifPresent(id -> call.xml()

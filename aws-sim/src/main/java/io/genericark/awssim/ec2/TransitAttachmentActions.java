@@ -1,5 +1,6 @@
 package io.genericark.awssim.ec2;
 
+import io.genericark.awssim.world.ExternalAttachment;
 import io.genericark.awssim.world.PeeringSide;
 import io.genericark.awssim.world.Region;
 import io.genericark.awssim.world.ResourceId.SubnetId;
@@ -144,6 +145,7 @@ final class TransitAttachmentActions {
         return switch (attachment) {
             case VpcAttachment vpc -> call.ownerOf(vpc.vpc());
             case PeeringSide side -> side.other().account();
+            case ExternalAttachment outside -> call.ownerOf(outside.id());
         };
     }
 
@@ -151,6 +153,7 @@ final class TransitAttachmentActions {
         return switch (attachment) {
             case VpcAttachment vpc -> call.ownerOf(vpc.gateway());
             case PeeringSide side -> side.own().account();
+            case ExternalAttachment outside -> call.ownerOf(outside.gateway());
         };
     }
 

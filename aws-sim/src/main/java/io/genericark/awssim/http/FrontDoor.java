@@ -74,12 +74,12 @@ public final class FrontDoor implements HttpHandler {
         return new ApiCall(scope, service(scope).actionOf(request), request, requestId);
     }
 
-    /** The body if it is a form: only POST sends one, and XML is none. */
+    /** The body if it is a form: only POST sends one, and XML and JSON are none. */
     private static String form(HttpExchange exchange, ByteBuffer content) {
         String text = exchange.getRequestMethod().equals("POST")
                 ? StandardCharsets.UTF_8.decode(content.duplicate()).toString()
                 : "";
-        return text.startsWith("<") ? "" : text;
+        return text.startsWith("<") || text.startsWith("{") ? "" : text;
     }
 
     private static Map<String, String> headers(HttpExchange exchange) {

@@ -4,7 +4,7 @@ import io.genericark.awssim.world.PacketResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The data plane's answer as JSON: {@code result} is delivered, leaves-vpc or dropped. */
+/** The data plane's answer as JSON: {@code result} is delivered, resolver, leaves-vpc or dropped. */
 record PacketJson(
         String result,
         @Nullable String instance,
@@ -29,6 +29,8 @@ record PacketJson(
         return switch (result) {
             case PacketResult.Delivered d ->
                 new PacketJson("delivered", d.instance().value(), d.eni().value(), null, null, reason, passed);
+            case PacketResult.AtResolver r ->
+                new PacketJson("resolver", null, null, r.endpoint().id().value(), null, reason, passed);
             case PacketResult.LeavesVpc l ->
                 new PacketJson("leaves-vpc", null, null, l.gateway().toString(), null, reason, passed);
             case PacketResult.Dropped d ->

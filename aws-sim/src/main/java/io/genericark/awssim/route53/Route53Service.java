@@ -40,6 +40,7 @@ public final class Route53Service implements AwsService {
             Path.of("GetHostedZone", "GET /2013-04-01/hostedzone/([^/]+)"),
             Path.of("ChangeResourceRecordSets", "POST /2013-04-01/hostedzone/([^/]+)/rrset/?"),
             Path.of("ListResourceRecordSets", "GET /2013-04-01/hostedzone/([^/]+)/rrset/?"),
+            Path.of("AssociateVPCWithHostedZone", "POST /2013-04-01/hostedzone/([^/]+)/associatevpc/?"),
             Path.of("GetChange", "GET /2013-04-01/change/([^/]+)"));
 
     private static final Map<String, Route53Action> ACTIONS = actions();

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Creating, getting and listing hosted zones. */
+/** Creating, getting and listing hosted zones, and associating VPCs with them. */
 final class ZoneActions {
     static final Map<String, Route53Action> ALL = Map.of(
             "CreateHostedZone", ZoneActions::create,
             "GetHostedZone", ZoneActions::get,
+            "AssociateVPCWithHostedZone", ZoneActions::associate,
             "DeleteHostedZone", ZoneActions::delete,
             "ListHostedZones", ZoneActions::list,
             "ListHostedZonesByName", ZoneActions::listByName);
@@ -20,12 +21,19 @@ final class ZoneActions {
 
     private static void create(Route53Call call) {
         XmlElement body = call.body();
-        Optional<HostedZone.Vpc> vpc =
-                body.child("VPC").map(it -> new HostedZone.Vpc(it.text("VPCRegion"), it.text("VPCId")));
+        Optional<HostedZone.Vpc> vpc = body.child("VPC").map(ZoneActions::vpc);
         HostedZone zone = call.dns().create(body.text("Name"), body.text("CallerReference"), vpc);
         write(call.xml(), zone);
         call.writeAccepted(call.dns().submitted());
         writeSurroundings(call.xml(), zone);
+    }
+
+    private static HostedZone.Vpc vpc(XmlElement element) {
+        return new HostedZone.Vpc(element.text("VPCRegion"), element.text("VPCId"));
+    }
+
+    private static void associate(Route53Call call) {
+        call.writeAccepted(call.dns().associate(call.id(), vpc(call.body().get("VPC"))));
     }
 
     private static void get(Route53Call call) {
@@ -99,18 +107,20 @@ final class ZoneActions {
     }
 
     private static void writeSurroundings(Xml xml, HostedZone zone) {
-        if (zone.vpc().isEmpty()) {
+        if (!zone.isPrivate()) {
             xml.element(
                     "DelegationSet",
                     () -> xml.element(
                             "NameServers",
                             () -> HostedZone.NAME_SERVERS.forEach(
                                     server -> xml.text("NameServer", server.substring(0, server.length() - 1)))));
+        } else {
+            xml.element(
+                    "VPCs",
+                    () -> zone.vpcs()
+                            .forEach(vpc -> xml.element(
+                                    "VPC",
+                                    () -> xml.text("VPCRegion", vpc.region()).text("VPCId", vpc.id()))));
         }
-        zone.vpc()
-                .ifPresent(vpc -> xml.element(
-                        "VPCs",
-                        () -> xml.element(
-                                "VPC", () -> xml.text("VPCRegion", vpc.region()).text("VPCId", vpc.id()))));
     }
 }

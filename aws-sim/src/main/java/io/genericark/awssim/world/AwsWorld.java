@@ -171,6 +171,16 @@ public final class AwsWorld {
         }
     }
 
+    /** Who takes a new connection now. Unlike a {@link #packet}, it must pass security groups and network ACLs, and the reply must return. */
+    public PacketResult connect(Client from, String to, Traffic traffic) {
+        lock.lock();
+        try {
+            return new ConnectionWalk(new Paths(), from, Cidr.address(to), traffic).open();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private final class Paths implements DataPlane {
         private final Map<String, Region> looked = new HashMap<>();
 

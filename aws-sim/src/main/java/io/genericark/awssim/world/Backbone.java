@@ -2,6 +2,7 @@ package io.genericark.awssim.world;
 
 import io.genericark.awssim.world.Peering.End;
 import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.world.ResourceId.VpcPeeringId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -12,11 +13,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The connections between the regions: the peerings of transit gateways. A draft like {@link Region}, changed and kept together with one.
+ * The connections between the regions: the peerings of transit gateways and of VPCs. A draft like {@link Region}, changed and kept together with one.
  * Not thread-safe; valid only inside that call.
  */
 final class Backbone {
     private final Map<TransitAttachmentId, Peering> peerings;
+    private final Map<VpcPeeringId, VpcPeering> vpcPeerings = new LinkedHashMap<>();
     private final Duration settling;
 
     /** Without peerings; {@code settling} is how long a state such as {@code pending} lasts. */
@@ -34,7 +36,14 @@ final class Backbone {
     }
 
     Backbone withSettling(Duration changed) {
-        return new Backbone(peerings, changed);
+        Backbone copy = new Backbone(peerings, changed);
+        copy.vpcPeerings.putAll(vpcPeerings);
+        return copy;
+    }
+
+    /** For reading and changing. */
+    Map<VpcPeeringId, VpcPeering> vpcPeerings() {
+        return vpcPeerings;
     }
 
     Duration settling() {

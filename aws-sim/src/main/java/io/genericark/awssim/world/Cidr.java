@@ -10,7 +10,7 @@ import java.util.Comparator;
  * A CIDR block in AWS's canonical form: host bits zero, IPv6 compressed. Equal blocks are equal records; their order is that
  * of their first addresses, IPv4 first, and the larger block first.
  */
-public record Cidr(IPAddress block) implements Destination, Comparable<Cidr> {
+public record Cidr(IPAddress block) implements Destination, SecurityGroup.Peer, Comparable<Cidr> {
     private static final Comparator<Cidr> ORDER = Comparator.comparing(Cidr::isIpv6)
             .thenComparing(cidr -> cidr.block().getLower().getValue())
             .thenComparing(cidr -> cidr.block().getNetworkPrefixLength());

@@ -1,5 +1,6 @@
 package io.genericark.awssim.world;
 
+import io.genericark.awssim.world.ResourceId.VpcId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -53,20 +54,46 @@ public final class Dns {
                     409,
                     "A hosted zone has already been created with the specified caller reference.");
         }
-        if (vpc.isPresent()
-                && zones.values().stream()
-                        .anyMatch(zone ->
-                                zone.name().equals(canonical) && zone.vpc().equals(vpc))) {
-            throw AwsError.badRequest(
-                    "ConflictingDomainExists",
-                    "The VPC " + vpc.get().id() + " has already been associated with a hosted zone of the name "
-                            + canonical);
-        }
+        vpc.ifPresent(it -> refuseSecondZone(canonical, it));
         String[] servers = HostedZone.NAME_SERVERS.toArray(String[]::new);
         List<RecordSet> records = List.of(
                 RecordSet.simple(canonical, "NS", NAME_SERVER_TTL, servers),
                 RecordSet.simple(canonical, "SOA", AUTHORITY_TTL, servers[0] + AUTHORITY));
-        return put(new HostedZone(ids.nextDnsId("Z"), canonical, callerReference, vpc, records));
+        return put(new HostedZone(
+                ids.nextDnsId("Z"), canonical, callerReference, vpc.stream().toList(), records));
+    }
+
+    /** Lets a further VPC see a private zone. */
+    public Submitted associate(String id, HostedZone.Vpc vpc) {
+        HostedZone zone = zone(id);
+        if (!zone.isPrivate()) {
+            throw AwsError.badRequest(
+                    "PublicZoneVPCAssociation", "A public hosted zone cannot be associated with a VPC.");
+        }
+        refuseSecondZone(zone.name(), vpc);
+        put(zone.with(vpc));
+        return submitted();
+    }
+
+    private void refuseSecondZone(String name, HostedZone.Vpc vpc) {
+        if (zones.values().stream()
+                .anyMatch(zone -> zone.name().equals(name) && zone.vpcs().contains(vpc))) {
+            throw AwsError.badRequest(
+                    "ConflictingDomainExists",
+                    "The VPC " + vpc.id() + " has already been associated with a hosted zone of the name " + name);
+        }
+    }
+
+    /** What the resolver of a VPC answers: from the most specific private zone that it sees, or else from a public one. */
+    public Optional<RecordSet> resolve(VpcId vpc, String name, String type) {
+        String canonical = HostedZone.canonical(name);
+        return zones.values().stream()
+                .filter(zone -> zone.contains(canonical))
+                .filter(zone -> !zone.isPrivate()
+                        || zone.vpcs().stream().anyMatch(it -> it.id().equals(vpc.value())))
+                .max(Comparator.comparing(HostedZone::isPrivate)
+                        .thenComparingInt(zone -> zone.name().length()))
+                .flatMap(zone -> zone.find(canonical, type));
     }
 
     /** The zone of that id, or AWS's error. */

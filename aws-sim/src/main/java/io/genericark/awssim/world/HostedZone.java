@@ -8,15 +8,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A hosted zone of Route 53. Several zones may have one name.
  *
  * @param name with the final dot
- * @param vpc the VPC that sees a private zone; empty for a public one
+ * @param vpcs the VPCs that see a private zone; none for a public one
  * @param records in Route 53's order
  */
-public record HostedZone(String id, String name, String callerReference, Optional<Vpc> vpc, List<RecordSet> records) {
+public record HostedZone(String id, String name, String callerReference, List<Vpc> vpcs, List<RecordSet> records) {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final Pattern SPECIAL = Pattern.compile("[^a-z0-9._-]");
@@ -34,15 +35,25 @@ public record HostedZone(String id, String name, String callerReference, Optiona
     public record Vpc(String region, String id) {}
 
     public HostedZone {
+        vpcs = List.copyOf(vpcs);
         records = records.stream().sorted(ORDER).toList();
     }
 
     public boolean isPrivate() {
-        return vpc.isPresent();
+        return !vpcs.isEmpty();
     }
 
     public HostedZone withRecords(List<RecordSet> changed) {
-        return new HostedZone(id, name, callerReference, vpc, changed);
+        return new HostedZone(id, name, callerReference, vpcs, changed);
+    }
+
+    HostedZone with(Vpc further) {
+        return new HostedZone(
+                id,
+                name,
+                callerReference,
+                Stream.concat(vpcs.stream(), Stream.of(further)).toList(),
+                records);
     }
 
     public Optional<RecordSet> find(String recordName, String type) {

@@ -1,6 +1,7 @@
 package io.genericark.awssim.world;
 
 import java.util.SplittableRandom;
+import java.util.UUID;
 
 /** Makes ids and MAC addresses that look like AWS's; the same seed makes the same ones. Guarded by the world's lock. */
 final class IdSource {
@@ -16,6 +17,11 @@ final class IdSource {
     /** For example {@code vpc-0f3a...}: the prefix, a dash, and 17 hexadecimal digits of which the first is 0. */
     String next(String prefix) {
         return "%s-0%016x".formatted(prefix, random.nextLong());
+    }
+
+    /** As Direct Connect names its gateways and associations. */
+    String nextUuid() {
+        return new UUID(random.nextLong(), random.nextLong()).toString();
     }
 
     /** 16 hexadecimal digits, as ARNs of load balancers end. */

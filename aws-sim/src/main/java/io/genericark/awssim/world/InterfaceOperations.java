@@ -29,6 +29,7 @@ public final class InterfaceOperations {
                 subnetId,
                 region.newIds().nextMac(),
                 List.of(ip),
+                List.of(region.security().defaultOf(subnet.vpc()).id()),
                 SourceDestCheck.ON,
                 null,
                 text,
@@ -37,7 +38,7 @@ public final class InterfaceOperations {
 
     public void delete(EniId id) {
         NetworkInterface eni = region.interfaces().get(id);
-        if (eni.attachment() != null) {
+        if (eni.attachment() != null || region.resolvers().behind(id).isPresent()) {
             throw AwsError.invalidValue("Network interface '" + id + "' is currently in use.");
         }
         remove(id);

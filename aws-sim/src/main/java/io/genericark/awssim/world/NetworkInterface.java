@@ -3,6 +3,7 @@ package io.genericark.awssim.world;
 import io.genericark.awssim.world.ResourceId.AttachmentId;
 import io.genericark.awssim.world.ResourceId.EniId;
 import io.genericark.awssim.world.ResourceId.InstanceId;
+import io.genericark.awssim.world.ResourceId.SecurityGroupId;
 import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.ResourceId.VpcId;
 import java.util.List;
@@ -15,6 +16,7 @@ public record NetworkInterface(
         SubnetId subnet,
         String mac,
         List<String> privateIps,
+        List<SecurityGroupId> groups,
         SourceDestCheck sourceDestCheck,
         @Nullable Attachment attachment,
         String text,
@@ -32,6 +34,7 @@ public record NetworkInterface(
 
     public NetworkInterface {
         privateIps = List.copyOf(privateIps);
+        groups = List.copyOf(groups);
     }
 
     public String primaryIp() {
@@ -43,23 +46,29 @@ public record NetworkInterface(
     }
 
     public NetworkInterface withSourceDestCheck(SourceDestCheck changed) {
-        return new NetworkInterface(id, vpc, subnet, mac, privateIps, changed, attachment, text, tags);
+        return new NetworkInterface(id, vpc, subnet, mac, privateIps, groups, changed, attachment, text, tags);
     }
 
     public NetworkInterface withPrivateIps(List<String> changed) {
-        return new NetworkInterface(id, vpc, subnet, mac, changed, sourceDestCheck, attachment, text, tags);
+        return new NetworkInterface(id, vpc, subnet, mac, changed, groups, sourceDestCheck, attachment, text, tags);
     }
 
     public NetworkInterface withAttachment(@Nullable Attachment changed) {
-        return new NetworkInterface(id, vpc, subnet, mac, privateIps, sourceDestCheck, changed, text, tags);
+        return new NetworkInterface(id, vpc, subnet, mac, privateIps, groups, sourceDestCheck, changed, text, tags);
+    }
+
+    NetworkInterface withGroups(List<SecurityGroupId> changed) {
+        return new NetworkInterface(id, vpc, subnet, mac, privateIps, changed, sourceDestCheck, attachment, text, tags);
     }
 
     public NetworkInterface withText(String changed) {
-        return new NetworkInterface(id, vpc, subnet, mac, privateIps, sourceDestCheck, attachment, changed, tags);
+        return new NetworkInterface(
+                id, vpc, subnet, mac, privateIps, groups, sourceDestCheck, attachment, changed, tags);
     }
 
     @Override
     public NetworkInterface withTags(Tags changed) {
-        return new NetworkInterface(id, vpc, subnet, mac, privateIps, sourceDestCheck, attachment, text, changed);
+        return new NetworkInterface(
+                id, vpc, subnet, mac, privateIps, groups, sourceDestCheck, attachment, text, changed);
     }
 }

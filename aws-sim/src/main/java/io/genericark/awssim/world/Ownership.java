@@ -1,6 +1,7 @@
 package io.genericark.awssim.world;
 
 import io.genericark.awssim.world.ResourceId.EniId;
+import io.genericark.awssim.world.ResourceId.NetworkAclId;
 import io.genericark.awssim.world.ResourceId.RouteTableId;
 import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
@@ -80,6 +81,11 @@ public final class Ownership {
                     case RouteTableId table ->
                         region.routeTables()
                                 .find(table)
+                                .filter(it -> isSharedWith(it.vpc(), account))
+                                .isPresent();
+                    case NetworkAclId acl ->
+                        region.networkAcls()
+                                .find(acl)
                                 .filter(it -> isSharedWith(it.vpc(), account))
                                 .isPresent();
                     case EniId eni ->

@@ -20,8 +20,11 @@ public sealed interface PacketResult {
     /** The interface of a running instance takes the packet. */
     record Delivered(InstanceId instance, EniId eni, String reason, List<Lookup> passed) implements PacketResult {}
 
-    /** The packet leaves by an internet gateway; this world does not follow it further. */
-    record LeavesVpc(RouteTarget.Gateway gateway, String reason, List<Lookup> passed) implements PacketResult {}
+    /** An inbound endpoint of Route 53 Resolver takes the packet. */
+    record AtResolver(ResolverEndpoint endpoint, String reason, List<Lookup> passed) implements PacketResult {}
+
+    /** The packet leaves AWS by an internet gateway or an attachment; this world does not follow it further. */
+    record LeavesVpc(ResourceId gateway, String reason, List<Lookup> passed) implements PacketResult {}
 
     record Dropped(Cause cause, String reason, List<Lookup> passed) implements PacketResult {}
 
@@ -43,6 +46,12 @@ public sealed interface PacketResult {
         /** A fault keeps the packet from crossing the peering. */
         PEERING_CUT,
         /** The packet returned to a router that it had already passed. */
-        LOOP
+        LOOP,
+        /** The address is not among the allowed prefixes of the Direct Connect gateway, so the client does not send it to AWS. */
+        NOT_ANNOUNCED,
+        SECURITY_GROUP,
+        NETWORK_ACL,
+        /** The first packet of a connection arrives, but no route brings the reply to the client. */
+        NO_WAY_BACK
     }
 }

@@ -9,6 +9,8 @@ import io.genericark.awssim.world.PacketResult.Lookup;
 import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.world.ResourceId.TransitGatewayId;
+import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.world.ResourceId.VpcPeeringId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,13 +19,21 @@ import java.util.Set;
 
 /**
  * The path of one packet from a subnet through the routers of VPCs and transit gateways in all regions. Only the longest match
- * counts: a blackhole does not fall back to a shorter one. Security groups and network ACLs are not modelled.
+ * counts: a blackhole does not fall back to a shorter one. It notes the borders of subnets at which network ACLs apply; {@link ConnectionWalk} applies them.
  */
 final class PacketWalk {
     private final DataPlane plane;
     private final IPAddress to;
     private final List<Lookup> passed = new ArrayList<>();
     private final Set<Place> seen = new HashSet<>();
+    private final List<Border> borders = new ArrayList<>();
+    private Optional<Receiver> receiver = Optional.empty();
+
+    /** The packet leaves or enters a subnet. */
+    record Border(String region, SubnetId subnet, Direction direction) {}
+
+    /** The interface that takes the packet. */
+    record Receiver(String region, NetworkInterface eni) {}
 
     PacketWalk(DataPlane plane, IPAddress to) {
         this.plane = plane;
@@ -36,6 +46,23 @@ final class PacketWalk {
 
         record InGateway(String region, TransitGatewayId gateway, TransitAttachmentId by, String zone)
                 implements Place {}
+    }
+
+    List<Border> borders() {
+        return List.copyOf(borders);
+    }
+
+    Optional<Receiver> receiver() {
+        return receiver;
+    }
+
+    /** The path of a packet from the network behind an attachment. */
+    PacketResult from(String regionName, TransitAttachmentId id) {
+        ExternalAttachment attachment =
+                plane.now(regionName).externalAttachments().get(id);
+        return attachment.attracts(to)
+                ? inGateway(regionName, attachment.gateway(), id, "")
+                : dropped(Cause.NOT_ANNOUNCED, "no allowed prefix of " + attachment.resource() + " covers " + to);
     }
 
     /** The path of a packet that leaves the subnet. */
@@ -59,9 +86,11 @@ final class PacketWalk {
             return blackhole(lookup);
         }
         return switch (route.target()) {
-            case RouteTarget.Local local -> local(region, subnet);
-            case RouteTarget.Eni eni -> through(region, region.interfaces().get(eni.id()), lookup);
-            case RouteTarget.Gateway gateway -> new LeavesVpc(gateway, leads(lookup), List.copyOf(passed));
+            case RouteTarget.Local local -> local(region, subnet.vpc(), egress(region, subnet));
+            case RouteTarget.Eni eni ->
+                through(region, region.interfaces().get(eni.id()), egress(region, subnet), lookup);
+            case RouteTarget.Gateway gateway -> new LeavesVpc(gateway.id(), leads(lookup), List.copyOf(passed));
+            case RouteTarget.VpcPeering peering -> toPeer(region, subnet, peering.id());
             case RouteTarget.TransitGateway gateway -> enter(region, subnet, gateway.id());
         };
     }
@@ -72,27 +101,55 @@ final class PacketWalk {
         return routed.vpcs().find(subnet.vpc()).isPresent() ? routed : region;
     }
 
-    private PacketResult local(Region region, Subnet from) {
+    private static Border egress(Region region, Subnet subnet) {
+        return new Border(region.name(), subnet.id(), Direction.EGRESS);
+    }
+
+    /** Within one subnet, no ACL applies. */
+    private void deliver(Border from, Region region, NetworkInterface eni) {
+        if (!from.subnet().equals(eni.subnet())) {
+            borders.add(from);
+            borders.add(new Border(region.name(), eni.subnet(), Direction.INGRESS));
+        }
+        receiver = Optional.of(new Receiver(region.name(), eni));
+    }
+
+    /** The tables of the other VPC are not asked: only its own addresses can be reached. */
+    private PacketResult toPeer(Region region, Subnet from, VpcPeeringId id) {
+        VpcPeering.End peer = region.vpcPeering().beyond(id, from.vpc()).orElseThrow();
+        return isCutOff(region.name(), peer.region())
+                ? cut(id, region.name(), peer.region())
+                : local(plane.now(peer.region()), peer.vpc(), egress(region, from));
+    }
+
+    private PacketResult local(Region region, VpcId vpc, Border from) {
         Optional<NetworkInterface> holder = region.interfaces().all().stream()
-                .filter(e -> e.vpc().equals(from.vpc()) && holds(e))
+                .filter(e -> e.vpc().equals(vpc) && holds(e))
                 .findFirst();
         if (holder.isEmpty()) {
-            return dropped(Cause.NO_SUCH_ADDRESS, "no interface of " + from.vpc() + " has " + to);
+            return dropped(Cause.NO_SUCH_ADDRESS, "no interface of " + vpc + " has " + to);
         }
         NetworkInterface eni = holder.get();
+        Optional<ResolverEndpoint> resolver = region.resolvers().behind(eni.id());
+        if (resolver.isPresent()) {
+            deliver(from, region, eni);
+            return new PacketResult.AtResolver(resolver.get(), eni.id() + " has " + to, List.copyOf(passed));
+        }
         Optional<Instance> instance = region.runningInstanceBehind(eni.id());
         if (instance.isEmpty()) {
             return dropped(Cause.NOT_RUNNING, "no running instance is behind " + eni.id());
         }
+        deliver(from, region, eni);
         return new Delivered(instance.get().id(), eni.id(), eni.id() + " has " + to, List.copyOf(passed));
     }
 
-    private PacketResult through(Region region, NetworkInterface eni, Lookup lookup) {
+    private PacketResult through(Region region, NetworkInterface eni, Border from, Lookup lookup) {
         if (eni.sourceDestCheck() == SourceDestCheck.ON && !holds(eni)) {
             return dropped(Cause.SOURCE_DEST_CHECK, "the source/dest check of " + eni.id() + " drops packets to " + to);
         }
         Instance instance = region.runningInstanceBehind(eni.id())
                 .orElseThrow(() -> new IllegalStateException("active route to " + eni.id() + " without instance"));
+        deliver(from, region, eni);
         return new Delivered(instance.id(), eni.id(), leads(lookup), List.copyOf(passed));
     }
 
@@ -100,11 +157,14 @@ final class PacketWalk {
         VpcAttachment attachment = region.transit()
                 .way(from.vpc(), gateway)
                 .orElseThrow(() -> new IllegalStateException("active route to " + gateway + " without attachment"));
-        if (subnetIn(region, attachment, from.zone()).isEmpty()) {
+        Optional<SubnetId> transit = subnetIn(region, attachment, from.zone());
+        if (transit.isEmpty()) {
             return dropped(
                     Cause.NO_ATTACHMENT_IN_ZONE,
                     attachment.id() + " has no subnet in " + from.zone() + ", where " + from.id() + " is");
         }
+        borders.add(egress(region, from));
+        borders.add(new Border(region.name(), transit.get(), Direction.INGRESS));
         return inGateway(region.name(), gateway, attachment.id(), from.zone());
     }
 
@@ -135,6 +195,7 @@ final class PacketWalk {
         return switch (region.transit().attachment(gateway, next)) {
             case VpcAttachment vpc -> arrive(region, vpc, zone);
             case PeeringSide side -> cross(side);
+            case ExternalAttachment outside -> new LeavesVpc(outside.id(), leads(lookup), List.copyOf(passed));
         };
     }
 
@@ -148,14 +209,19 @@ final class PacketWalk {
     private PacketResult cross(PeeringSide side) {
         String here = side.own().region();
         String there = side.other().region();
-        boolean isolated = !here.equals(there)
+        return isCutOff(here, there) || plane.outages().isCut(here, side.id())
+                ? cut(side.id(), here, there)
+                : inGateway(there, side.other().gateway(), side.id(), "");
+    }
+
+    private boolean isCutOff(String here, String there) {
+        return !here.equals(there)
                 && (plane.outages().isIsolated(here) || plane.outages().isIsolated(there));
-        if (isolated || plane.outages().isCut(here, side.id())) {
-            return dropped(
-                    Cause.PEERING_CUT,
-                    "a fault keeps packets from crossing " + side.id() + " from " + here + " to " + there);
-        }
-        return inGateway(there, side.other().gateway(), side.id(), "");
+    }
+
+    private PacketResult cut(ResourceId peering, String here, String there) {
+        return dropped(
+                Cause.PEERING_CUT, "a fault keeps packets from crossing " + peering + " from " + here + " to " + there);
     }
 
     private static Optional<SubnetId> subnetIn(Region region, VpcAttachment attachment, String zone) {

@@ -44,13 +44,14 @@ public final class PrefixListOperations {
         return put(region.prefixLists().get(id).withMaxEntries(maxEntries));
     }
 
-    /** Deletes a list that no route uses. */
+    /** Deletes a list that no route and no security group uses. */
     public PrefixList delete(PrefixListId id) {
         PrefixList list = region.prefixLists().get(id);
         boolean used = region.routeTables().all().stream()
                         .anyMatch(table -> table.listRoutes().containsKey(id))
                 || region.transitTables().all().stream()
-                        .anyMatch(table -> region.transit().references(table).containsKey(id));
+                        .anyMatch(table -> region.transit().references(table).containsKey(id))
+                || region.security().isPeer(id);
         if (used) {
             throw AwsError.badRequest("DependencyViolation", "The prefix list '" + id + "' is in use.");
         }

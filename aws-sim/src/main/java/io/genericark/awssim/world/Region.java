@@ -4,8 +4,11 @@ import io.genericark.awssim.world.ResourceId.AllocationId;
 import io.genericark.awssim.world.ResourceId.EniId;
 import io.genericark.awssim.world.ResourceId.GatewayId;
 import io.genericark.awssim.world.ResourceId.InstanceId;
+import io.genericark.awssim.world.ResourceId.NetworkAclId;
 import io.genericark.awssim.world.ResourceId.PrefixListId;
+import io.genericark.awssim.world.ResourceId.ResolverEndpointId;
 import io.genericark.awssim.world.ResourceId.RouteTableId;
+import io.genericark.awssim.world.ResourceId.SecurityGroupId;
 import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.world.ResourceId.TransitGatewayId;
@@ -44,6 +47,10 @@ public final class Region {
     private final Resources<TransitGatewayId, TransitGateway> transitGateways;
     private final Resources<TransitTableId, TransitTable> transitTables;
     private final Resources<TransitAttachmentId, VpcAttachment> vpcAttachments;
+    private final Resources<TransitAttachmentId, ExternalAttachment> externalAttachments;
+    private final Resources<SecurityGroupId, SecurityGroup> securityGroups;
+    private final Resources<NetworkAclId, NetworkAcl> networkAcls;
+    private final Resources<ResolverEndpointId, ResolverEndpoint> resolverEndpoints;
     private final Backbone backbone;
     private final Function<String, Optional<Region>> others;
     private final Ownership ownership;
@@ -69,6 +76,12 @@ public final class Region {
                 new Resources<>("InvalidRouteTableID.NotFound", "transitGatewayRouteTable", TransitTable::withTags);
         this.vpcAttachments = new Resources<>(
                 "InvalidTransitGatewayAttachmentID.NotFound", "transitGatewayAttachment", VpcAttachment::withTags);
+        this.externalAttachments = new Resources<>(
+                "InvalidTransitGatewayAttachmentID.NotFound", "transitGatewayAttachment", ExternalAttachment::withTags);
+        this.securityGroups = new Resources<>("InvalidGroup.NotFound", "security group", SecurityGroup::withTags);
+        this.networkAcls = new Resources<>("InvalidNetworkAclID.NotFound", "networkAcl", NetworkAcl::withTags);
+        this.resolverEndpoints =
+                new Resources<>("ResourceNotFoundException", "resolver endpoint", ResolverEndpoint::withTags);
         this.backbone = new Backbone(Duration.ZERO);
         this.others = other -> Optional.empty();
         this.ownership = new Ownership(this);
@@ -91,6 +104,10 @@ public final class Region {
         this.transitGateways = original.transitGateways.copy();
         this.transitTables = original.transitTables.copy();
         this.vpcAttachments = original.vpcAttachments.copy();
+        this.externalAttachments = original.externalAttachments.copy();
+        this.securityGroups = original.securityGroups.copy();
+        this.networkAcls = original.networkAcls.copy();
+        this.resolverEndpoints = original.resolverEndpoints.copy();
         this.backbone = backbone;
         this.others = others;
         this.ownership = new Ownership(this, original.ownership);
@@ -169,6 +186,22 @@ public final class Region {
         return vpcAttachments;
     }
 
+    public Resources<TransitAttachmentId, ExternalAttachment> externalAttachments() {
+        return externalAttachments;
+    }
+
+    public Resources<SecurityGroupId, SecurityGroup> securityGroups() {
+        return securityGroups;
+    }
+
+    public Resources<NetworkAclId, NetworkAcl> networkAcls() {
+        return networkAcls;
+    }
+
+    public Resources<ResolverEndpointId, ResolverEndpoint> resolverEndpoints() {
+        return resolverEndpoints;
+    }
+
     Backbone backbone() {
         return backbone;
     }
@@ -207,7 +240,10 @@ public final class Region {
                 prefixLists,
                 transitGateways,
                 transitTables,
-                vpcAttachments);
+                vpcAttachments,
+                externalAttachments,
+                securityGroups,
+                networkAcls);
     }
 
     /** The operations on VPCs and subnets. */
@@ -248,6 +284,31 @@ public final class Region {
     /** The operations on Elastic IP addresses. */
     public AddressOperations addresses() {
         return new AddressOperations(this);
+    }
+
+    /** The operations on security groups. */
+    public SecurityGroupOperations security() {
+        return new SecurityGroupOperations(this);
+    }
+
+    /** The operations on network ACLs. */
+    public NetworkAclOperations acls() {
+        return new NetworkAclOperations(this);
+    }
+
+    /** The operations on peerings of VPCs. */
+    public VpcPeeringOperations vpcPeering() {
+        return new VpcPeeringOperations(this);
+    }
+
+    /** The operations on networks outside AWS. */
+    public ExternalOperations externals() {
+        return new ExternalOperations(this);
+    }
+
+    /** The operations on endpoints of Route 53 Resolver. */
+    public ResolverOperations resolvers() {
+        return new ResolverOperations(this);
     }
 
     /** The operations on managed prefix lists. */
@@ -332,6 +393,8 @@ public final class Region {
                 gateways.find(gateway.id())
                         .filter(g -> table.vpc().equals(g.attachedTo()))
                         .isPresent();
+            case RouteTarget.VpcPeering peering ->
+                vpcPeering().beyond(peering.id(), table.vpc()).isPresent();
             case RouteTarget.TransitGateway gateway ->
                 transit().way(table.vpc(), gateway.id()).isPresent();
         };

@@ -10,6 +10,9 @@ public sealed interface Resource
                 Gateway,
                 ElasticIp,
                 PrefixList,
+                SecurityGroup,
+                NetworkAcl,
+                ResolverEndpoint,
                 TransitGateway,
                 TransitTable,
                 TransitAttachment {

@@ -69,7 +69,43 @@ public sealed interface ResourceId {
     }
 
     /** A managed prefix list. */
-    record PrefixListId(String value) implements ResourceId, Destination {
+    record PrefixListId(String value) implements ResourceId, Destination, SecurityGroup.Peer {
+        @Override
+        public String toString() {
+            return value;
+        }
+    }
+
+    record SecurityGroupId(String value) implements ResourceId, SecurityGroup.Peer {
+        @Override
+        public String toString() {
+            return value;
+        }
+    }
+
+    record NetworkAclId(String value) implements ResourceId {
+        @Override
+        public String toString() {
+            return value;
+        }
+    }
+
+    record VpcPeeringId(String value) implements ResourceId {
+        @Override
+        public String toString() {
+            return value;
+        }
+    }
+
+    record ResolverEndpointId(String value) implements ResourceId {
+        @Override
+        public String toString() {
+            return value;
+        }
+    }
+
+    /** A VPN connection or a Direct Connect gateway. */
+    record ExternalId(String value) implements ResourceId {
         @Override
         public String toString() {
             return value;

@@ -125,6 +125,15 @@ public final class RouteOperations {
                 }
             }
             case RouteTarget.Gateway gateway -> checkGateway(table, gateway.id());
+            case RouteTarget.VpcPeering peering -> {
+                if (region.vpcPeering()
+                        .get(peering.id(), region.ownership().of(table.id()))
+                        .beyond(table.vpc())
+                        .isEmpty()) {
+                    throw AwsError.invalidValue(
+                            "route table " + table.id() + " and peering " + peering + " belong to different networks");
+                }
+            }
             case RouteTarget.TransitGateway gateway -> {
                 if (region.transit().way(table.vpc(), gateway.id()).isEmpty()) {
                     throw AwsError.badRequest(

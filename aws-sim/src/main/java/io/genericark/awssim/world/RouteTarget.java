@@ -3,6 +3,7 @@ package io.genericark.awssim.world;
 import io.genericark.awssim.world.ResourceId.EniId;
 import io.genericark.awssim.world.ResourceId.GatewayId;
 import io.genericark.awssim.world.ResourceId.TransitGatewayId;
+import io.genericark.awssim.world.ResourceId.VpcPeeringId;
 
 /** The target of a route. AWS turns an instance target into that instance's interface, and so does this world. */
 public sealed interface RouteTarget {
@@ -24,6 +25,13 @@ public sealed interface RouteTarget {
 
     /** An internet gateway. */
     record Gateway(GatewayId id) implements RouteTarget {
+        @Override
+        public String toString() {
+            return id.value();
+        }
+    }
+
+    record VpcPeering(VpcPeeringId id) implements RouteTarget {
         @Override
         public String toString() {
             return id.value();

@@ -20,6 +20,11 @@ public record SimInstance(SimRegion region, InstanceId id) {
         return networkInterface().primaryIp();
     }
 
+    /** For {@link AwsWorld#connect}. */
+    public Client client() {
+        return new Client.InVpc(region.name(), eniId());
+    }
+
     public Instance describe() {
         return region.read(r -> r.instances().get(id));
     }

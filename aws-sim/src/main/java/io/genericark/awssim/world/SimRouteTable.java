@@ -4,6 +4,7 @@ import io.genericark.awssim.world.ResourceId.EniId;
 import io.genericark.awssim.world.ResourceId.GatewayId;
 import io.genericark.awssim.world.ResourceId.RouteTableId;
 import io.genericark.awssim.world.ResourceId.TransitGatewayId;
+import io.genericark.awssim.world.ResourceId.VpcPeeringId;
 import java.util.Optional;
 
 /** A handle on one route table. Thread-safe. */
@@ -30,6 +31,10 @@ public record SimRouteTable(SimVpc vpc, RouteTableId id) {
 
     public SimRouteTable route(String destination, TransitGatewayId gateway) {
         return route(destination, new RouteTarget.TransitGateway(gateway));
+    }
+
+    public SimRouteTable route(String destination, VpcPeeringId peering) {
+        return route(destination, new RouteTarget.VpcPeering(peering));
     }
 
     public SimRouteTable replaceRoute(String destination, EniId eni) {

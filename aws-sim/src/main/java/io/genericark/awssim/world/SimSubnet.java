@@ -2,6 +2,7 @@ package io.genericark.awssim.world;
 
 import io.genericark.awssim.world.InstanceOperations.Launch;
 import io.genericark.awssim.world.ResourceId.EniId;
+import io.genericark.awssim.world.ResourceId.NetworkAclId;
 import io.genericark.awssim.world.ResourceId.SubnetId;
 import java.util.List;
 
@@ -21,6 +22,16 @@ public record SimSubnet(SimVpc vpc, SubnetId id) {
     public EniId networkInterface(String privateIp) {
         return region().change(
                         r -> r.networking().create(id, privateIp, "", Tags.NONE).id());
+    }
+
+    /** Gives it a new network ACL with these entries, which denies everything else. */
+    public NetworkAclId networkAcl(NetworkAcl.Entry... entries) {
+        return region().change(r -> {
+            NetworkAclId acl = r.acls().create(vpc.id(), Tags.NONE).id();
+            List.of(entries).forEach(entry -> r.acls().add(acl, entry));
+            r.acls().associate(acl, id);
+            return acl;
+        });
     }
 
     /** Lets another account launch instances here, as AWS RAM does. */

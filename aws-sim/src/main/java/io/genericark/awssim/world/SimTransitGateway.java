@@ -27,6 +27,26 @@ public record SimTransitGateway(SimRegion region, TransitGatewayId id) {
                 r.attaching().create(id, vpc.id(), subnets, Map.of(), Tags.NONE).id());
     }
 
+    /** Attaches a Site-to-Site VPN, whose other side announces these networks. */
+    public ExternalAttachment vpn(String... networks) {
+        return region.change(r -> r.externals().vpn(id, blocks(List.of(networks))));
+    }
+
+    /** Associates a new Direct Connect gateway, whose other side announces these networks. */
+    public ExternalAttachment directConnect(List<String> allowedPrefixes, String... networks) {
+        return region.change(r -> r.externals().directConnect(id, blocks(allowedPrefixes), blocks(List.of(networks))));
+    }
+
+    /** Creates a Connect attachment on top of another one; its peer announces these networks. */
+    public ExternalAttachment connect(TransitAttachmentId transport, String... networks) {
+        return region.change(r ->
+                r.externals().attach(id, new ExternalAttachment.Link.Connect(transport), blocks(List.of(networks))));
+    }
+
+    private static List<Cidr> blocks(List<String> texts) {
+        return texts.stream().map(Cidr::of).toList();
+    }
+
     /** Deletes the attachment of a VPC. */
     public void detach(TransitAttachmentId attachment) {
         region.change(r -> r.attaching().delete(attachment));

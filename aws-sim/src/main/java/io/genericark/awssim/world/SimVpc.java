@@ -4,6 +4,7 @@ import io.genericark.awssim.world.ResourceId.GatewayId;
 import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.ResourceId.TransitGatewayId;
 import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.world.ResourceId.VpcPeeringId;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -39,6 +40,23 @@ public record SimVpc(SimRegion region, VpcId id) {
     public SimRouteTable routeTable(String name) {
         RouteTable table = region.change(r -> r.tables().create(id, SimRegion.tags(name)));
         return new SimRouteTable(this, table.id());
+    }
+
+    /** A new security group, which lets nothing in. */
+    public SimSecurityGroup securityGroup(String name) {
+        return new SimSecurityGroup(
+                region,
+                region.change(r -> r.security().create(id, name, name, Tags.NONE))
+                        .id());
+    }
+
+    /** Requests a peering with the other VPC and accepts it. */
+    public VpcPeeringId peer(SimVpc other) {
+        String account = other.region.read(r -> r.ownership().of(other.id));
+        VpcPeering.End peer = new VpcPeering.End(other.region.name(), account, other.id);
+        VpcPeeringId peering =
+                region.change(r -> r.vpcPeering().create(id, peer)).id();
+        return other.region.change(r -> r.vpcPeering().accept(peering, account)).id();
     }
 
     /** A new internet gateway, attached. */

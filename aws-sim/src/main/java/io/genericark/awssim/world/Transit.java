@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The current state of a region's transit gateways: states, attachments of both kinds, and routes. */
+/** The current state of a region's transit gateways: states, attachments of all kinds, and routes. */
 public final class Transit {
     private final Region region;
     private final Instant now;
@@ -59,8 +59,11 @@ public final class Transit {
 
     /** All attachments, deleted ones too; a peering of two gateways of this region is there twice. */
     public List<TransitAttachment> attachments() {
-        return Stream.<TransitAttachment>concat(
-                        region.vpcAttachments().all().stream(), region.backbone().sidesIn(region.name(), now).stream())
+        return Stream.of(
+                        region.vpcAttachments().all(),
+                        peerings(),
+                        region.externalAttachments().all())
+                .<TransitAttachment>flatMap(List::stream)
                 .toList();
     }
 
@@ -72,7 +75,9 @@ public final class Transit {
     /** The attachment of that id at the gateway, deleted or not. */
     public Optional<TransitAttachment> find(TransitGatewayId gateway, TransitAttachmentId id) {
         return Stream.<TransitAttachment>concat(
-                        region.vpcAttachments().find(id).stream(),
+                        Stream.concat(
+                                region.vpcAttachments().find(id).stream(),
+                                region.externalAttachments().find(id).stream()),
                         region.backbone().find(id).stream().flatMap(it -> it.sidesIn(region.name(), now)))
                 .filter(it -> it.gateway().equals(gateway))
                 .findFirst();
@@ -161,10 +166,13 @@ public final class Transit {
     }
 
     private List<TransitRoute> propagated(TransitAttachmentId id) {
-        return region.vpcAttachments().find(id).stream()
+        Stream<Cidr> ofVpc = region.vpcAttachments().find(id).stream()
                 .flatMap(attachment -> region.vpcs().get(attachment.vpc()).blocks().stream()
                         .map(Vpc.Block::cidr)
-                        .filter(block -> !block.isIpv6() || attachment.options().isEnabled(TransitOptions.IPV6)))
+                        .filter(block -> !block.isIpv6() || attachment.options().isEnabled(TransitOptions.IPV6)));
+        Stream<Cidr> announced =
+                region.externalAttachments().find(id).stream().flatMap(attachment -> attachment.networks().stream());
+        return Stream.concat(ofVpc, announced)
                 .map(block -> new TransitRoute(block, id, TransitRoute.Type.PROPAGATED))
                 .toList();
     }

@@ -5,16 +5,16 @@ import io.genericark.awssim.world.ResourceId.TransitGatewayId;
 import java.time.Instant;
 
 /** What is attached to a transit gateway, as that gateway's region sees it. */
-public sealed interface TransitAttachment extends Resource permits VpcAttachment, PeeringSide {
+public sealed interface TransitAttachment extends Resource permits VpcAttachment, PeeringSide, ExternalAttachment {
     @Override
     TransitAttachmentId id();
 
     TransitGatewayId gateway();
 
-    /** AWS's name for the type: {@code vpc} or {@code peering}. */
+    /** AWS's name for the type, such as {@code vpc} or {@code peering}. */
     String type();
 
-    /** The VPC, or the transit gateway at the other end. */
+    /** What is at the other end. */
     ResourceId resource();
 
     Instant created();

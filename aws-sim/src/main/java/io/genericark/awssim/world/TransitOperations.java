@@ -92,6 +92,8 @@ public final class TransitOperations {
         transit.require(id, gateway.course(), Set.of(AVAILABLE));
         refuse(id, "VPC Attachments", "vpc");
         refuse(id, "Transit Gateway Cross Region Peering Attachments", "peering");
+        refuse(id, "VPN Attachments", "vpn");
+        refuse(id, "DirectConnect Gateway Attachments", "direct-connect-gateway");
         transit.tables(id).forEach(it -> put(it.withCourse(transit.course(DELETING, DELETED))));
         return put(gateway.withCourse(transit.course(DELETING, DELETED)));
     }

@@ -55,7 +55,7 @@ public final class TransitRouteOperations {
         return attachment;
     }
 
-    /** Adds routes for the blocks of an attached VPC to this table, for as long as it is attached. */
+    /** Adds routes for the blocks of an attached VPC or network to this table, for as long as it is attached. */
     public TransitAttachment propagate(TransitTableId tableId, TransitAttachmentId id) {
         TransitTable table = available(tableId);
         TransitAttachment attachment = carrying(table, id);
@@ -88,7 +88,7 @@ public final class TransitRouteOperations {
         gateway.associationTable()
                 .map(transit::table)
                 .ifPresent(it -> put(it.withAssociation(attachment.id(), transit.course(ASSOCIATING, ASSOCIATED))));
-        if (attachment instanceof VpcAttachment) {
+        if (!(attachment instanceof PeeringSide)) {
             gateway.propagationTable()
                     .map(transit::table)
                     .ifPresent(it -> put(it.withPropagation(attachment.id(), transit.course(ENABLING, ENABLED))));

@@ -27,6 +27,12 @@ public record Vpc(VpcId id, List<Block> blocks, Tags tags) implements Resource {
         return blocks.stream().anyMatch(block -> block.cidr().contains(other));
     }
 
+    boolean overlaps(Vpc other) {
+        return blocks.stream()
+                .anyMatch(
+                        own -> other.blocks.stream().anyMatch(its -> own.cidr().overlaps(its.cidr())));
+    }
+
     public Vpc withBlock(Block further) {
         List<Block> changed = new ArrayList<>(blocks);
         changed.add(further);

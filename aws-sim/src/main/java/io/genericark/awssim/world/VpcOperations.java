@@ -18,7 +18,7 @@ public final class VpcOperations {
         this.region = region;
     }
 
-    /** A new VPC with its main route table. */
+    /** A new VPC with its main route table, its default security group and its default network ACL. */
     public Vpc createVpc(Cidr cidr, Tags tags) {
         if (!hasSizeOfAws(cidr)) {
             throw AwsError.badRequest("InvalidVpc.Range", "The CIDR '" + cidr + "' is invalid.");
@@ -26,6 +26,8 @@ public final class VpcOperations {
         Vpc vpc = new Vpc(new VpcId(region.newIds().next("vpc")), List.of(newBlock(cidr)), tags);
         region.vpcs().put(vpc.id(), vpc);
         region.tables().createMain(vpc.id());
+        region.security().createDefault(vpc.id());
+        region.acls().createDefault(vpc.id());
         return vpc;
     }
 
@@ -39,6 +41,10 @@ public final class VpcOperations {
         Vpc vpc = region.vpcs().get(id);
         if (vpc.blocks().stream().anyMatch(block -> block.cidr().overlaps(cidr))) {
             throw AwsError.badRequest("InvalidVpc.Conflict", "The CIDR '" + cidr + "' conflicts with another block");
+        }
+        if (cidr.isIpv6()
+                && vpc.blocks().stream().noneMatch(other -> other.cidr().isIpv6())) {
+            region.acls().allowIpv6(id);
         }
         Block block = newBlock(cidr);
         region.vpcs().put(id, vpc.withBlock(block));
@@ -74,6 +80,7 @@ public final class VpcOperations {
         }
         Subnet subnet = new Subnet(new SubnetId(region.newIds().next("subnet")), vpcId, cidr, zone, tags);
         region.subnets().put(subnet.id(), subnet);
+        region.acls().associate(region.acls().defaultOf(vpcId).id(), subnet.id());
         return subnet;
     }
 
@@ -92,22 +99,27 @@ public final class VpcOperations {
                 .flatMap(table -> table.associations().stream())
                 .filter(association -> id.equals(association.subnet()))
                 .forEach(association -> region.tables().disassociate(association.id()));
+        region.acls().disassociate(id);
         region.subnets().remove(id);
     }
 
-    /** Deletes a VPC that has nothing but its main route table. */
+    /** Deletes a VPC that has nothing but what it was created with. */
     public void deleteVpc(VpcId id) {
         region.vpcs().get(id);
         List<RouteTable> tables = region.routeTables().all().stream()
                 .filter(table -> table.vpc().equals(id))
                 .toList();
         if (tables.size() > 1
+                || region.security().of(id).count() > 1
+                || region.acls().of(id).count() > 1
                 || region.subnets().all().stream()
                         .anyMatch(subnet -> subnet.vpc().equals(id))
                 || region.gateways().all().stream().anyMatch(gateway -> id.equals(gateway.attachedTo()))) {
             throw AwsError.inUse("vpc", id);
         }
         tables.forEach(table -> region.routeTables().remove(table.id()));
+        region.securityGroups().remove(region.security().defaultOf(id).id());
+        region.networkAcls().remove(region.acls().defaultOf(id).id());
         region.vpcs().remove(id);
     }
 }

@@ -1,0 +1,120 @@
+package io.genericark.awssim.world;
+
+import inet.ipaddr.IPAddress;
+import io.genericark.awssim.world.PacketResult.Cause;
+import io.genericark.awssim.world.PacketResult.Dropped;
+import io.genericark.awssim.world.ResourceId.PrefixListId;
+import io.genericark.awssim.world.ResourceId.SecurityGroupId;
+import java.util.Optional;
+
+/**
+ * The first packet of a connection and its reply, through route tables, network ACLs and security groups. A rule that names a group
+ * applies within its VPC only.
+ */
+final class ConnectionWalk {
+    /** Among the ports that clients on Linux and on Windows choose. */
+    private static final int CLIENT_PORT = 50_000;
+
+    private final DataPlane plane;
+    private final Client client;
+    private final IPAddress server;
+    private final Traffic traffic;
+
+    ConnectionWalk(DataPlane plane, Client client, IPAddress server, Traffic traffic) {
+        this.plane = plane;
+        this.client = client;
+        this.server = server;
+        this.traffic = traffic;
+    }
+
+    /** Where the first packet ends; dropped if it or its reply is. */
+    PacketResult open() {
+        PacketWalk there = new PacketWalk(plane, server);
+        PacketResult result = switch (client) {
+            case Client.InVpc(var region, var eni) ->
+                there.from(region, plane.now(region).interfaces().get(eni).subnet());
+            case Client.OnPremises(var region, var attachment, var _) -> there.from(region, attachment);
+        };
+        return there.receiver()
+                .flatMap(receiver -> groups(receiver)
+                        .or(() -> acls(there, traffic, address(), server))
+                        .or(() -> reply(receiver)))
+                .<PacketResult>map(drop -> new Dropped(drop.cause(), drop.reason(), result.passed()))
+                .orElse(result);
+    }
+
+    private record Drop(Cause cause, String reason) {}
+
+    private Optional<NetworkInterface> sender() {
+        return client instanceof Client.InVpc(var region, var eni)
+                ? Optional.of(plane.now(region).interfaces().get(eni))
+                : Optional.empty();
+    }
+
+    private IPAddress address() {
+        return Cidr.address(
+                client instanceof Client.OnPremises outside
+                        ? outside.address()
+                        : sender().orElseThrow().primaryIp());
+    }
+
+    private Optional<Drop> groups(PacketWalk.Receiver receiver) {
+        return sender().flatMap(
+                        eni -> groups(client.region(), eni, Direction.EGRESS, server, Optional.of(receiver.eni())))
+                .or(() -> groups(receiver.region(), receiver.eni(), Direction.INGRESS, address(), sender()));
+    }
+
+    private Optional<Drop> groups(
+            String regionName,
+            NetworkInterface eni,
+            Direction direction,
+            IPAddress peer,
+            Optional<NetworkInterface> other) {
+        Region region = plane.now(regionName);
+        boolean allowed = eni.groups().stream()
+                .flatMap(id -> region.securityGroups().get(id).rules(direction).stream())
+                .filter(rule -> rule.traffic().contains(traffic))
+                .anyMatch(rule -> switch (rule.peer()) {
+                    case Cidr block -> block.contains(peer);
+                    case PrefixListId list ->
+                        region.prefixLists().get(list).entries().stream()
+                                .anyMatch(entry -> entry.cidr().contains(peer));
+                    case SecurityGroupId group ->
+                        other.filter(it -> it.vpc().equals(eni.vpc())
+                                        && it.groups().contains(group))
+                                .isPresent();
+                });
+        return allowed
+                ? Optional.empty()
+                : Optional.of(new Drop(Cause.SECURITY_GROUP, "no rule of " + eni.groups() + " allows " + peer));
+    }
+
+    private Optional<Drop> acls(PacketWalk walk, Traffic sent, IPAddress from, IPAddress to) {
+        for (PacketWalk.Border border : walk.borders()) {
+            NetworkAcl acl =
+                    plane.now(border.region()).acls().of(border.subnet()).orElseThrow();
+            IPAddress peer = border.direction() == Direction.INGRESS ? from : to;
+            if (!acl.allows(border.direction(), sent, peer)) {
+                return Optional.of(new Drop(
+                        Cause.NETWORK_ACL,
+                        acl.id() + " of " + border.subnet() + " denies the packet from " + from + " to " + to));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Drop> reply(PacketWalk.Receiver receiver) {
+        PacketWalk back = new PacketWalk(plane, address());
+        PacketResult result = back.from(receiver.region(), receiver.eni().subnet());
+        boolean arrives = switch (client) {
+            case Client.InVpc(var _, var eni) ->
+                back.receiver().filter(it -> it.eni().id().equals(eni)).isPresent();
+            case Client.OnPremises(var _, var attachment, var _) ->
+                result instanceof PacketResult.LeavesVpc leaves
+                        && leaves.gateway().equals(attachment);
+        };
+        return arrives
+                ? acls(back, new Traffic(traffic.protocol(), CLIENT_PORT, CLIENT_PORT), server, address())
+                : Optional.of(new Drop(Cause.NO_WAY_BACK, "the reply does not arrive: " + result.reason()));
+    }
+}

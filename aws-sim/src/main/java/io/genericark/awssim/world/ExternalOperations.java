@@ -1,0 +1,63 @@
+package io.genericark.awssim.world;
+
+import io.genericark.awssim.world.ExternalAttachment.Link;
+import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.world.ResourceId.TransitGatewayId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Attaches networks outside AWS to transit gateways, and changes the allowed prefixes of Direct Connect gateways. */
+public final class ExternalOperations {
+    private static final int ALLOWED_PREFIXES = 200;
+
+    private final Region region;
+
+    ExternalOperations(Region region) {
+        this.region = region;
+    }
+
+    ExternalAttachment vpn(TransitGatewayId gateway, List<Cidr> networks) {
+        return attach(gateway, new Link.Vpn(region.newIds().next("vpn")), networks);
+    }
+
+    ExternalAttachment directConnect(TransitGatewayId gateway, List<Cidr> allowedPrefixes, List<Cidr> networks) {
+        IdSource ids = region.newIds();
+        return attach(gateway, new Link.DirectConnect(ids.nextUuid(), ids.nextUuid(), allowedPrefixes), networks);
+    }
+
+    ExternalAttachment attach(TransitGatewayId gatewayId, Link link, List<Cidr> networks) {
+        TransitGateway gateway = region.transitNetwork().available(gatewayId);
+        Transit transit = region.transit();
+        ExternalAttachment attachment = put(new ExternalAttachment(
+                new TransitAttachmentId(region.newIds().next("tgw-attach")),
+                gatewayId,
+                link,
+                networks,
+                transit.now(),
+                transit.course(TransitState.PENDING, TransitState.AVAILABLE),
+                Tags.NONE));
+        region.transitRouting().joinDefaults(gateway, attachment);
+        return attachment;
+    }
+
+    /** Changes what a Direct Connect gateway announces for this attachment. */
+    public ExternalAttachment allow(TransitAttachmentId id, List<Cidr> added, List<Cidr> removed) {
+        ExternalAttachment attachment = region.externalAttachments().get(id);
+        if (!(attachment.link() instanceof Link.DirectConnect link)) {
+            throw AwsError.invalidValue(id + " is not the attachment of a Direct Connect gateway");
+        }
+        List<Cidr> prefixes = Stream.concat(link.allowedPrefixes().stream(), added.stream())
+                .filter(prefix -> !removed.contains(prefix))
+                .distinct()
+                .toList();
+        if (prefixes.size() > ALLOWED_PREFIXES) {
+            throw AwsError.invalidValue("An association has at most " + ALLOWED_PREFIXES + " allowed prefixes");
+        }
+        return put(attachment.with(new Link.DirectConnect(link.gateway(), link.association(), prefixes)));
+    }
+
+    private ExternalAttachment put(ExternalAttachment attachment) {
+        region.externalAttachments().put(attachment.id(), attachment);
+        return attachment;
+    }
+}
