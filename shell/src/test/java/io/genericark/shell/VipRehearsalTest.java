@@ -2,6 +2,9 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.core.Command;
+import io.genericark.core.Resource;
+import io.genericark.core.Tag;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +71,49 @@ class VipRehearsalTest {
                 .startsWith("rtb-a\n");
         assertThat(vip("verify", "--to", "node-b", "-o", "json").out())
                 .startsWith("{\"format\":\"ark.vip-walk/1\",\"vip\":\"10.99.0.10/32\",");
+    }
+
+    @Test
+    void sourcesAreChosenByIdOrByAddress() {
+        assertThat(vip("verify", "--to", "node-b", "--from", "vpc-c").out()).endsWith("4 of 4 paths work.\n");
+        assertThat(vip("verify", "--to", "node-b", "--from", "10.3.1.7").out())
+                .contains("subnet-c1")
+                .endsWith("2 of 2 paths work.\n");
+        assertThat(vip("verify", "--to", "node-b", "--from", "192.168.0.0/16").code())
+                .isEqualTo(Exit.FAILED.code());
+        assertThat(vip("verify", "--to", "node-b", "--from", "vpc-c,vpc-z").err())
+                .contains("no client is in vpc-z");
+        assertThat(vip("verify", "--to", "node-b", "--from", "10.3/16").err())
+                .contains("--from: \"10.3\" is not an IP address");
+        assertThat(vip("verify", "--to", "node-b", "--from", "fd00::1").err())
+                .contains("no VIP has the address family");
+    }
+
+    @Test
+    void aPortIsNotReportedAsOpenWithoutTheRules() {
+        var ran = vip("verify", "--to", "node-b", "--port", "5432");
+
+        assertThat(ran.code()).isEqualTo(Exit.FAILED.code());
+        assertThat(ran.out()).contains("unknown from vpc-c", "the security groups of eni-b of node-b were not read");
+        assertThat(vip("verify", "--to", "node-b", "--port", "pg").err()).contains("--port: \"pg\" is not a port");
+    }
+
+    @Test
+    void aResourceNeedsTheKitAndANodeToGoTo() throws IOException {
+        var socket = dir.resolve("admin.sock");
+        try (var cluster = new FakeCluster(socket)) {
+            cluster.submit(new Command.CreateResource(
+                    Resource.of(new Tag("far"), "cross-region-tgw", "far", new TreeMap<>())));
+            cluster.submit(new Command.CreateResource(
+                    Resource.of(new Tag("near"), "ec2-routetable", "near", new TreeMap<>())));
+
+            assertThat(Ran.ark(socket, "vip", "verify", "far").err())
+                    .contains("far is not in service on any node", "--to NODE");
+            var other = Ran.ark(socket, "vip", "plan", "near");
+            assertThat(other.code()).isEqualTo(Exit.REFUSED.code());
+            assertThat(other.err())
+                    .containsIgnoringWhitespaces("needs the kit cross-region-tgw", "ark resource plan near");
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import software.amazon.awssdk.services.directconnect.DirectConnectClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
@@ -81,6 +82,11 @@ public final class AwsNode {
     /** EC2 in a region, with the credentials of a role. */
     public Ec2Calls ec2(NodeSettings settings, String region, Optional<Role> role, CallBounds bounds) {
         return Ec2Calls.of(clients, place(settings, region, role), bounds);
+    }
+
+    /** Direct Connect, for calls that change nothing. */
+    public DirectConnectClient directConnect(AwsClients.Place place) {
+        return clients.reader(DirectConnectClient.class, DirectConnectClient::builder, place);
     }
 
     /** The same calls as dry runs; see {@link AwsClients#trier}. */

@@ -1,7 +1,13 @@
 package io.genericark.aws;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A block of IPv4 or IPv6 addresses in CIDR notation; a single address is a /32 or a /128. Two notations of the same block are
@@ -67,6 +73,36 @@ public record CidrBlock(IpAddress base, int prefix) {
             }
         }
         return true;
+    }
+
+    /** The addresses that both blocks have: the smaller one, or none. */
+    public Optional<CidrBlock> intersection(CidrBlock other) {
+        return contains(other) ? Optional.of(other) : Optional.of(this).filter(other::contains);
+    }
+
+    /** The addresses of this block that the other one does not have, as few blocks as possible, the largest first. */
+    public List<CidrBlock> without(CidrBlock other) {
+        if (!contains(other)) {
+            return other.contains(this) ? List.of() : List.of(this);
+        }
+        return IntStream.range(prefix, other.prefix).mapToObj(other::sibling).toList();
+    }
+
+    /** The block whose addresses are like these before a bit, and differ in that. */
+    private CidrBlock sibling(int bit) {
+        byte[] address = base.value().getAddress();
+        int at = bit / Byte.SIZE;
+        int mask = 0x80 >> (bit % Byte.SIZE);
+        address[at] = (byte) ((address[at] ^ mask) & -mask);
+        Arrays.fill(address, at + 1, address.length, (byte) 0);
+        try {
+            // InetAddress.getByAddress would turn an IPv4-mapped address into one of IPv4
+            InetAddress value =
+                    isIpv6() ? Inet6Address.getByAddress(null, address, -1) : InetAddress.getByAddress(address);
+            return new CidrBlock(new IpAddress(value), bit + 1);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an address has changed its length", e);
+        }
     }
 
     private static int bits(IpAddress address) {

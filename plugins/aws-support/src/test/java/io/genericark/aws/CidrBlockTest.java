@@ -11,6 +11,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CidrBlockTest {
 
+    @Test
+    @DisplayName("a block without another one is the siblings of that one's ancestors")
+    void without() {
+        assertThat(CidrBlock.parse("10.0.0.0/22").without(CidrBlock.parse("10.0.2.128/25")))
+                .map(CidrBlock::toString)
+                .containsExactly("10.0.0.0/23", "10.0.3.0/24", "10.0.2.0/25");
+        assertThat(CidrBlock.parse("fd00::/15").without(CidrBlock.parse("fd01::/17")))
+                .map(CidrBlock::toString)
+                .containsExactly("fd00::/16", "fd01:8000::/17");
+        CidrBlock block = CidrBlock.parse("10.0.0.0/24");
+        assertThat(block.without(block)).isEmpty();
+        assertThat(block.without(CidrBlock.parse("0.0.0.0/0"))).isEmpty();
+        assertThat(block.without(CidrBlock.parse("::/0"))).containsExactly(block);
+        assertThat(block.intersection(CidrBlock.parse("10.0.0.0/8"))).contains(block);
+        assertThat(block.intersection(CidrBlock.parse("10.0.1.0/24"))).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "10.0.0.0/16, 10.0.255.255, true",

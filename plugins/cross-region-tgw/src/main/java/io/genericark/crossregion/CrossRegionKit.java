@@ -11,9 +11,11 @@ import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.Snapshottable;
 import io.genericark.api.Traceable;
+import io.genericark.aws.AwsClients;
 import io.genericark.aws.AwsNode;
 import io.genericark.aws.CallBounds;
 import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.Endpoints;
 import io.genericark.aws.KnownRoutes;
 import io.genericark.aws.Parallel;
 import io.genericark.aws.Pause;
@@ -22,19 +24,25 @@ import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.Rehearsal;
 import io.genericark.aws.RequestBudget;
 import io.genericark.aws.ServiceState;
+import io.genericark.crossregion.observe.AccessObserver;
 import io.genericark.crossregion.observe.Observation;
 import io.genericark.crossregion.observe.ObservationRequest;
 import io.genericark.crossregion.observe.RegionAccess;
 import io.genericark.crossregion.observe.TopologyObserver;
 import io.genericark.crossregion.plan.AppliedPlan;
+import io.genericark.crossregion.plan.Scope;
 import io.genericark.crossregion.plan.VipChange;
 import io.genericark.crossregion.snapshot.Snapshot;
+import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Eni;
-import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Clients;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -103,14 +111,22 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     @Override
     public List<Trace> trace(KitContext ctx) throws KitException {
         Observation seen = Parallel.call(ctx.timeLeft(), "the trace", () -> observe(ctx));
-        return WalkReport.traces(
-                Settings.of(ctx.parameters()).vips(), seen.topology(), own(seen).id());
+        Settings settings = Settings.of(ctx.parameters());
+        return new WalkReport(
+                        settings,
+                        seen.topology(),
+                        access(ctx, seen, settings.accessRules()),
+                        own(seen).id())
+                .traces();
     }
 
     @Override
     public String snapshot(KitContext ctx) throws KitException {
         Observation seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
-        return new Snapshot(Settings.of(ctx.parameters()).vips(), seen.topology()).write();
+        Settings settings = Settings.of(ctx.parameters());
+        AccessRules access = access(ctx, seen, EnumSet.allOf(AccessRules.Kind.class));
+        Scope scope = settings.scope().without(seen.unwritable());
+        return new Snapshot(settings.vips(), scope, settings.clients(), seen.topology(), access).write();
     }
 
     /** Everything that a restore would read, and the paths of packets through it. */
@@ -127,19 +143,49 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         if (plan.service() != ServiceState.IN_SERVICE && !plan.obstacles().isEmpty()) {
             return health(plan);
         }
-        Topology repaired = AppliedPlan.of(seen.topology(), plan.changes());
-        return health(
-                plan.with(WalkReport.faults(settings.vips(), repaired, own(seen).id())));
+        return health(plan.with(faults(ctx, seen, plan).stream()
+                .map(fault -> fault.what() + ": " + fault.why() + ". Next: " + fault.next())
+                .toList()));
+    }
+
+    /** What would keep clients from this node after all changes that the kit can make. */
+    private List<Finding> faults(KitContext ctx, Observation seen, Reconciliation<VipChange> plan) throws KitException {
+        Settings settings = Settings.of(ctx.parameters());
+        AccessRules access = settings.clients().equals(Clients.UNSPECIFIED)
+                ? AccessRules.NONE
+                : access(ctx, seen, settings.accessRules());
+        return new WalkReport(
+                        settings,
+                        AppliedPlan.of(seen.topology(), plan.changes()),
+                        access,
+                        own(seen).id())
+                .faults();
+    }
+
+    /** Leaves half of the action's time for what follows. */
+    private AccessRules access(KitContext ctx, Observation seen, Set<AccessRules.Kind> kinds) throws KitException {
+        Endpoints endpoints = Settings.of(ctx.parameters()).directConnect();
+        return new AccessObserver(
+                        seen,
+                        calls(ctx),
+                        where -> node.directConnect(
+                                new AwsClients.Place(where.region(), endpoints.in(where.region()), where.role())))
+                .read(kinds, ctx.timeLeft().dividedBy(2));
     }
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
         Settings settings = Settings.of(ctx.parameters());
-        return examine(
-                ctx,
-                seen -> new Examination(settings, seen)
-                        .findings(
-                                ctx.timeLeft(), place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)))));
+        return examine(ctx, seen -> {
+            List<Finding> all = new ArrayList<>(new Examination(settings, seen)
+                    .findings(ctx.timeLeft(), place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)))));
+            Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
+            if (!settings.clients().equals(Clients.UNSPECIFIED)
+                    && plan.obstacles().isEmpty()) {
+                all.addAll(faults(ctx, seen, plan));
+            }
+            return all;
+        });
     }
 
     @Override

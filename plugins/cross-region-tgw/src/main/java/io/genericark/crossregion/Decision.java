@@ -22,7 +22,6 @@ import io.genericark.crossregion.topology.TgwTable;
 import io.genericark.crossregion.topology.Topology;
 import io.genericark.crossregion.topology.TopologyIndex;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,14 +52,11 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
         if (withheld.isEmpty()) {
             return new Decision(everywhere, withheld, topology);
         }
-        Scope scope = wanted.scope();
-        Set<TableId> excluded = new HashSet<>(scope.exclude());
-        withheld.forEach(change -> {
-            if (change instanceof RouteChange route) {
-                excluded.add(route.table());
-            }
-        });
-        Scope narrower = new Scope(scope.regions(), scope.include(), excluded, scope.missing());
+        Scope narrower = wanted.scope()
+                .without(withheld.stream()
+                        .flatMap(change ->
+                                change instanceof RouteChange route ? Stream.of(route.table()) : Stream.empty())
+                        .toList());
         return new Decision(Plan.of(new PlanRequest(wanted.vips(), own.id(), narrower), topology), withheld, topology);
     }
 

@@ -17,13 +17,18 @@ import io.genericark.crossregion.observe.ObservationRequest.NodeNames;
 import io.genericark.crossregion.observe.RegionAccess;
 import io.genericark.crossregion.plan.Scope;
 import io.genericark.crossregion.plan.Scope.Missing;
+import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Place;
+import io.genericark.crossregion.topology.PortRange;
 import io.genericark.crossregion.topology.TableId;
+import io.genericark.crossregion.walk.Clients;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +40,7 @@ import java.util.stream.Collectors;
  * @param regions the regions to cover besides this node's own; if empty, those that the peerings reach
  * @param accounts the roles of other accounts
  * @param scope the tables that the operator allows to be written
+ * @param directConnect where to call the API of Direct Connect
  */
 record Settings(
         List<CidrBlock> vips,
@@ -42,6 +48,8 @@ record Settings(
         List<Account> accounts,
         NodeNames nodes,
         Scope scope,
+        Clients clients,
+        Endpoints directConnect,
         NodeSettings node) {
 
     private static final Pattern REGION = Pattern.compile("[a-z]{2}[a-z0-9-]*-[0-9]+");
@@ -81,7 +89,19 @@ record Settings(
                     "include-tables",
                     ParameterType.LIST,
                     "the only route tables to write, rtb-... or tgw-rtb-...; default: all"),
-            ParameterSpec.optional("exclude-tables", ParameterType.LIST, "route tables that are never written"));
+            ParameterSpec.optional("exclude-tables", ParameterType.LIST, "route tables that are never written"),
+            ParameterSpec.optional(
+                    "ports",
+                    ParameterType.LIST,
+                    "ports of the service, such as 5432 or udp/514: checks then include security groups and network ACLs"),
+            ParameterSpec.optional(
+                    "clients",
+                    ParameterType.LIST,
+                    "CIDR blocks of the clients, in AWS or on premises: checks then follow these, and no others"),
+            ParameterSpec.optional(
+                    "direct-connect-endpoint",
+                    ParameterType.LIST,
+                    "custom URL of Direct Connect, or one for each region as REGION=URL"));
 
     static Settings of(Parameters given) throws KitException {
         return ParameterReader.read(() -> new Settings(
@@ -94,7 +114,24 @@ record Settings(
                         tables(given.list("include-tables")),
                         tables(given.list("exclude-tables")),
                         given.flag("create-missing") ? Missing.CREATE : Missing.LEAVE),
+                new Clients(each(given, "clients", CidrBlock::parse), each(given, "ports", PortRange::ofService)),
+                Endpoints.parse("direct-connect-endpoint", given.list("direct-connect-endpoint")),
                 NodeSettings.of(given)));
+    }
+
+    private static <T> List<T> each(Parameters given, String name, Function<String, T> read) {
+        try {
+            return given.list(name).stream().map(read).toList();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("parameter " + name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The access rules that walks for these clients depend on. */
+    Set<AccessRules.Kind> accessRules() {
+        return clients.ports().isEmpty()
+                ? EnumSet.of(AccessRules.Kind.ALLOWED_PREFIXES)
+                : EnumSet.allOf(AccessRules.Kind.class);
     }
 
     /** What to observe for this node. */

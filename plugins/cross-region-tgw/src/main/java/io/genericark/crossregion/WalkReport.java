@@ -1,10 +1,12 @@
 package io.genericark.crossregion;
 
+import io.genericark.api.Preflight;
 import io.genericark.api.Traceable.Hop;
 import io.genericark.api.Traceable.Trace;
 import io.genericark.api.Traceable.Verdict;
 import io.genericark.aws.CidrBlock;
 import io.genericark.aws.EniId;
+import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Topology;
 import io.genericark.crossregion.topology.TopologyIndex;
 import io.genericark.crossregion.walk.Source;
@@ -16,18 +18,21 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Turns walks to VIPs into traces and warnings. Pure. */
-final class WalkReport {
+record WalkReport(Settings settings, Topology topology, AccessRules access, EniId owner) {
 
-    private WalkReport() {}
+    private List<Way> ways(CidrBlock vip) {
+        return Walk.of(topology, access, owner, vip, settings.clients()).ways();
+    }
 
     /** Every path to each VIP and back. */
-    static List<Trace> traces(List<CidrBlock> vips, Topology topology, EniId owner) {
+    List<Trace> traces() {
         List<Trace> all = new ArrayList<>();
-        for (CidrBlock vip : vips) {
-            for (Way way : Walk.of(topology, owner, vip).ways()) {
-                all.add(trace(way, vip, vips.size() > 1));
+        for (CidrBlock vip : settings.vips()) {
+            for (Way way : ways(vip)) {
+                all.add(trace(way, vip, settings.vips().size() > 1));
             }
         }
         return all;
@@ -37,7 +42,13 @@ final class WalkReport {
         String head = (way.direction() == Direction.TO_VIP ? "" : "back to ") + way.source() + " in "
                 + way.source().place().region();
         String reason = way.verdict().reason()
-                + way.wrong().map(table -> "; first wrong: " + table).orElse("");
+                + way.wrong().map(table -> "; first wrong: " + table).orElse("")
+                + way.verdict().conditions().stream()
+                        .map(condition -> "; only if " + condition)
+                        .collect(Collectors.joining())
+                + way.verdict().next().stream()
+                        .map(command -> ". Next: " + command)
+                        .collect(Collectors.joining());
         return new Trace(
                 several ? head + " (" + vip + ")" : head,
                 way.hops().stream()
@@ -52,46 +63,71 @@ final class WalkReport {
             case ARRIVES -> Verdict.REACHES_THIS_NODE;
             case REACHES_ANOTHER -> Verdict.REACHES_ANOTHER;
             case UNKNOWN -> Verdict.UNKNOWN;
-            case LOOP, BLACKHOLE, LEAVES -> Verdict.LOST;
+            case LOOP, BLACKHOLE, LEAVES, BLOCKED -> Verdict.LOST;
         };
     }
 
     /**
-     * The paths that fail, there or back, from subnets whose table has a route for a VIP, one sentence for each. Paths through places
-     * that could not be read are left out.
+     * The paths that fail, there or back, and the rules that could not be read. Paths through places that could not be read are left out. Unless
+     * the parameters name the clients, these are the subnets whose table has a route for a VIP.
      */
-    static List<String> faults(List<CidrBlock> vips, Topology topology, EniId owner) {
+    List<Preflight.Finding> faults() {
         TopologyIndex index = new TopologyIndex(topology);
-        List<String> faults = new ArrayList<>();
-        for (CidrBlock vip : vips) {
+        List<Preflight.Finding> faults = new ArrayList<>();
+        for (CidrBlock vip : settings.vips()) {
             Set<Source> lost = new HashSet<>();
-            for (Way way : Walk.of(topology, owner, vip).ways()) {
+            for (Way way : ways(vip)) {
                 if (isAsked(index, way.source(), vip) && isFault(way) && lost.add(way.source())) {
                     faults.add(fault(vip, way));
                 }
             }
         }
+        access.unread()
+                .forEach(unread -> faults.add(new Preflight.Finding(
+                        Preflight.Severity.UNKNOWN,
+                        "the " + unread.kind().shown() + " in " + unread.place() + " were not checked",
+                        unread.reason(),
+                        "compare the role's policy with ark kit iam cross-region-tgw")));
         return faults;
     }
 
-    private static boolean isFault(Way way) {
-        return way.verdict().kind() != Kind.ARRIVES && way.verdict().kind() != Kind.UNKNOWN;
+    private boolean isFault(Way way) {
+        return way.verdict().isFailure()
+                || (way.source() instanceof Source.NotFound && topology.unread().isEmpty());
     }
 
-    private static boolean isAsked(TopologyIndex index, Source source, CidrBlock vip) {
-        return source.subnets().stream()
-                .flatMap(subnet -> index.tableOf(subnet).stream())
-                .flatMap(table -> table.routes().stream())
-                .anyMatch(route -> route.destination().prefix(vip) == vip.prefix());
+    private boolean isAsked(TopologyIndex index, Source source, CidrBlock vip) {
+        return !settings.clients().blocks().isEmpty()
+                || (source instanceof Source.InVpc inVpc
+                        && inVpc.subnets().stream()
+                                .flatMap(subnet -> index.tableOf(subnet).stream())
+                                .flatMap(table -> table.routes().stream())
+                                .anyMatch(route -> route.destination().prefix(vip) == vip.prefix()));
     }
 
-    private static String fault(CidrBlock vip, Way way) {
+    private static Preflight.Finding fault(CidrBlock vip, Way way) {
         String where = way.source() + " in " + way.source().place().region();
-        return (way.direction() == Direction.TO_VIP
-                        ? vip + " does not arrive from " + where + ": "
-                        : "replies from " + vip + " do not reach " + where + ": ")
-                + way.verdict().reason()
-                + way.wrong().map(table -> " (first wrong: " + table + ")").orElse("")
-                + ". Next: correct the route there yourself; this kit must not write it";
+        return new Preflight.Finding(
+                Preflight.Severity.WARNING,
+                way.direction() == Direction.TO_VIP
+                        ? vip + " does not arrive from " + where
+                        : "replies from " + vip + " do not reach " + where,
+                way.verdict().reason()
+                        + way.wrong()
+                                .map(table -> " (first wrong: " + table + ")")
+                                .orElse(""),
+                next(way));
+    }
+
+    private static String next(Way way) {
+        if (!way.verdict().next().isEmpty()) {
+            return String.join("; ", way.verdict().next());
+        }
+        return switch (way.verdict().kind()) {
+            case UNKNOWN -> "announce these addresses to the transit gateway, or correct the parameter clients";
+            case BLOCKED -> "renumber the rules of that network ACL, and allow the traffic first";
+            case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER, ARRIVES ->
+                "correct the route there yourself; this kit must not write it";
+        };
     }
 }

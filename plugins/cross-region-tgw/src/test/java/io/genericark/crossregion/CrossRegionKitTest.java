@@ -9,6 +9,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.api.Traceable;
 import io.genericark.aws.Change;
+import io.genericark.aws.CidrBlock;
 import io.genericark.aws.EniId;
 import io.genericark.aws.standin.PolicyWatch;
 import io.genericark.awssim.ec2.Variant;
@@ -350,6 +351,24 @@ final class CrossRegionKitTest extends KitOnSampleNet {
                 .isNotEmpty()
                 .isEqualTo(run.kit().plan(run.ctx()).steps());
         assertThat(writes()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("a snapshot has the parameters and all access rules, also when no port is set")
+    void snapshotOfAccessRules() throws KitException {
+        net.b.gateway().directConnect(List.of("10.99.0.0/24"), "192.168.0.0/16");
+        Run run = on(net.b, "create-missing=true", "clients=192.168.0.0/16");
+        Snapshot stored = Snapshot.read(run.kit().snapshot(run.ctx()));
+        assertThat(stored.scope().missing()).isEqualTo(Scope.Missing.CREATE);
+        assertThat(stored.clients().blocks()).containsExactly(CidrBlock.parse("192.168.0.0/16"));
+        assertThat(stored.access().securityGroups())
+                .flatMap(group -> group.members())
+                .hasSize(3);
+        assertThat(stored.access().networkAcls()).hasSize(3);
+        assertThat(stored.access().directConnect())
+                .flatMap(it -> it.allowedPrefixes())
+                .containsExactly(CidrBlock.parse("10.99.0.0/24"));
+        assertThat(stored.access().unread()).isEmpty();
     }
 
     private Set<String> regionsAsked() {

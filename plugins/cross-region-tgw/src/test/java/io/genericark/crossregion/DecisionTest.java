@@ -15,6 +15,7 @@ import io.genericark.crossregion.plan.VipChange;
 import io.genericark.crossregion.topology.Eni;
 import io.genericark.crossregion.topology.Place;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Source;
 import io.genericark.crossregion.walk.Verdict;
 import io.genericark.crossregion.walk.Walk;
 import io.genericark.crossregion.walk.Way;
@@ -68,7 +69,8 @@ class DecisionTest {
     private static boolean arrives(Topology topology, Eni node) {
         return Walk.of(topology, node.id(), VIP).ways().stream()
                 .filter(way -> way.direction() == Way.Direction.TO_VIP
-                        && way.source().vpc().equals(node.vpc()))
+                        && way.source() instanceof Source.InVpc source
+                        && source.vpc().equals(node.vpc()))
                 .anyMatch(way -> way.verdict().kind() == Verdict.Kind.ARRIVES
                         && way.hops().size() == 1);
     }

@@ -65,6 +65,8 @@ abstract class KitOnSampleNet {
                 ADDRESS,
                 "endpoint",
                 aws.endpoint().toString(),
+                "direct-connect-endpoint",
+                aws.endpoint().toString(),
                 "imds",
                 aws.imds(corner.standIn()).toString()));
         for (String parameter : parameters) {

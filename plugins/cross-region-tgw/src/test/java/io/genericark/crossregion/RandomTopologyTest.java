@@ -17,6 +17,7 @@ import io.genericark.crossregion.topology.Subnet;
 import io.genericark.crossregion.topology.SubnetId;
 import io.genericark.crossregion.topology.TableId;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Source;
 import io.genericark.crossregion.walk.Verdict;
 import io.genericark.crossregion.walk.Walk;
 import io.genericark.crossregion.walk.Way;
@@ -87,7 +88,7 @@ class RandomTopologyTest {
                     .changes()
                     .size();
         }
-        assertThat(verdicts).containsExactlyInAnyOrder(Verdict.Kind.values());
+        assertThat(verdicts).containsAll(EnumSet.complementOf(EnumSet.of(Verdict.Kind.BLOCKED)));
         assertThat(changes).isGreaterThan(200);
     }
 
@@ -308,14 +309,14 @@ class RandomTopologyTest {
             PacketOracle oracle = new PacketOracle(world);
             for (Way way : Walk.of(world, owner.id(), vip).ways()) {
                 Set<End> ends = EnumSet.noneOf(End.class);
-                for (SubnetId subnet : way.source().subnets()) {
+                if (!(way.source() instanceof Source.InVpc source)) {
+                    continue;
+                }
+                for (SubnetId subnet : source.subnets()) {
                     ends.addAll(
                             way.direction() == Way.Direction.TO_VIP
                                     ? oracle.toVip(subnet, vip, owner.id())
-                                    : oracle.back(
-                                            owner.subnet(),
-                                            client(world, subnet),
-                                            way.source().vpc()));
+                                    : oracle.back(owner.subnet(), client(world, subnet), source.vpc()));
                 }
                 assertThat(end(way.verdict().kind()))
                         .as("%s %s: %s, may end %s", way.direction(), way.source(), way.verdict(), ends)
@@ -336,6 +337,7 @@ class RandomTopologyTest {
 
         private static End end(Verdict.Kind kind) {
             return switch (kind) {
+                case BLOCKED -> throw new AssertionError("there are no filters in these topologies");
                 case LOOP -> End.LOOP;
                 case BLACKHOLE -> End.LOST;
                 case LEAVES -> End.LEAVES;

@@ -155,6 +155,28 @@ final class RegionFaultsTest extends KitOnSampleNet {
         assertThat(run.ctx().warnings()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(Variant.class)
+    @DisplayName("a node that has never seen a route takes it over when its attachment is gone")
+    void deletedUnseen(Variant variant) throws KitException {
+        net.a.gateway().endPeering(net.peering("ac"));
+        Run run = on(net.b, "endpoint=" + aws.answering(variant).endpoint());
+        run.restore();
+        assertThat(net.arrivals(ADDRESS).values()).containsOnly(net.b.eni());
+        assertThat(run.ctx().warnings()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("a route that dropped the VIP before a peering was deleted still does so on purpose")
+    void droppedBeforeDeletion() throws KitException {
+        net.c.transitTable().deleteRoute(VIP).blackhole(VIP);
+        Run run = on(net.b);
+        run.restore();
+        net.a.gateway().endPeering(net.peering("ac"));
+        run.restore();
+        assertThat(net.arrivals(ADDRESS).get("c")).contains("BLACKHOLE");
+    }
+
     @Test
     @DisplayName("a route that an operator has made drop the VIP stays so, with a warning")
     void droppedOnPurpose() throws KitException {

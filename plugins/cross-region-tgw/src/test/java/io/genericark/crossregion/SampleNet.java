@@ -187,7 +187,7 @@ final class SampleNet {
                     corner.name(),
                     switch (result) {
                         case PacketResult.Delivered delivered -> delivered.eni().value();
-                        case PacketResult.LeavesVpc leaves -> leaves.reason();
+                        case PacketResult.LeavesVpc _, PacketResult.AtResolver _ -> result.reason();
                         case PacketResult.Dropped dropped -> dropped.cause() + ": " + dropped.reason();
                     });
         }

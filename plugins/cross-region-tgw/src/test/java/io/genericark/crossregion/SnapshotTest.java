@@ -3,10 +3,16 @@ package io.genericark.crossregion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.genericark.crossregion.plan.Scope;
 import io.genericark.crossregion.snapshot.Snapshot;
 import io.genericark.crossregion.snapshot.UnreadableSnapshotException;
+import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.RouteTable;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Clients;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
@@ -26,6 +32,19 @@ class SnapshotTest {
         String json = new Snapshot(List.of(Sketch.VIP), sample()).write();
         assertThat(Snapshot.read(json)).isEqualTo(new Snapshot(List.of(Sketch.VIP), sample()));
         Golden.check("snapshot.json", json);
+    }
+
+    @Test
+    @DisplayName("a snapshot of the first format has the same topology, default parameters and no access rules")
+    void firstFormat() throws IOException {
+        Snapshot read = Snapshot.read(Files.readString(Path.of("src/test/resources/snapshot-format-1.json")));
+        assertThat(read)
+                .isEqualTo(new Snapshot(
+                        List.of(Sketch.VIP),
+                        Scope.all(Scope.Missing.LEAVE),
+                        Clients.UNSPECIFIED,
+                        sample(),
+                        AccessRules.NONE));
     }
 
     @Test
@@ -65,7 +84,7 @@ class SnapshotTest {
     void otherFormat() {
         assertThatThrownBy(() -> Snapshot.read("{\"format\": \"ark.vip-topology/9\", \"news\": 1}"))
                 .hasMessage(
-                        "cannot read a snapshot of format ark.vip-topology/9: this version reads ark.vip-topology/1;"
+                        "cannot read a snapshot of format ark.vip-topology/9: this version reads up to ark.vip-topology/2;"
                                 + " use the version of ark that wrote it, or take a new snapshot");
         assertThatThrownBy(() -> Snapshot.read("")).hasMessageStartingWith("cannot read the snapshot: ");
         assertThatThrownBy(() -> Snapshot.read("{}")).hasMessageContaining("format");

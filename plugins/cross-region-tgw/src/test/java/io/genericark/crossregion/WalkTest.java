@@ -21,6 +21,7 @@ import io.genericark.crossregion.walk.WalkJson;
 import io.genericark.crossregion.walk.WalkText;
 import io.genericark.crossregion.walk.Way;
 import io.genericark.crossregion.walk.Way.Direction;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -34,8 +35,7 @@ class WalkTest {
 
     private static Way from(Walk walk, String vpc, String zone, Direction direction) {
         return walk.ways().stream()
-                .filter(w -> w.source().vpc().value().equals(vpc)
-                        && w.source().zone().equals(zone))
+                .filter(w -> w.source().names().containsAll(List.of(vpc, zone)))
                 .filter(w -> w.direction() == direction)
                 .findFirst()
                 .orElseThrow();
@@ -88,7 +88,7 @@ class WalkTest {
         assertThat(walk.ways())
                 .filteredOn(w -> w.direction() == Direction.TO_VIP)
                 .extracting(w -> w.verdict().kind())
-                .contains(Kind.values());
+                .containsAll(EnumSet.complementOf(EnumSet.of(Kind.BLOCKED)));
         Golden.check("walk-verdicts.txt", WalkText.verdicts(walk));
         Golden.check("walk-verdicts.mmd", Mermaid.of(Picture.of(walk)));
         Golden.check("walk-verdicts.dot", Dot.of(Picture.of(walk)));
@@ -236,6 +236,10 @@ class WalkTest {
         Way back = from(walk, "vpc-c", "c-az1", Direction.BACK);
         assertThat(back.verdict().reason()).isEqualTo("no route of tgw-rtb-a matches 10.3.1.0/32");
         assertThat(back.wrong()).contains(new TableId("tgw-rtb-a"));
+        assertThat(back.verdict().next())
+                .containsExactly(
+                        "aws ec2 create-transit-gateway-route --region region-a --transit-gateway-route-table-id tgw-rtb-a"
+                                + " --destination-cidr-block 10.3.0.0/16 --transit-gateway-attachment-id tgw-attach-ac");
         assertThat(walk.isGood()).isFalse();
     }
 

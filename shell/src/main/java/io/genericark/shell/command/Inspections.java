@@ -6,6 +6,7 @@ import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.core.Tag;
+import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
@@ -21,6 +22,18 @@ final class Inspections {
         var kit = KitCheck.find(ark.node().kitsToUse(name), name);
         KitCheck.requireAbility(kit, inspection.name(), tag, cannot);
         return ark.node().inspect(new Inspect(tag, inspection));
+    }
+
+    /** What the kit of a resource observes from the node that answers, as the text of a file. */
+    static String snapshot(Ark ark, ClusterSnapshot look, Tag tag) {
+        var seen = ask(ark, look, tag, Inspection.SNAPSHOT, "take a snapshot");
+        if (!seen.outcome().equals("OK")) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    "cannot take a snapshot of " + tag + ": " + seen.outcome() + ", " + seen.reason()
+                            + ". Nothing was written.");
+        }
+        return lines(seen);
     }
 
     /** 1 if a restore would fail, 3 if there are warnings or unknown results, else 0. */

@@ -1,5 +1,7 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.KitCompatibility;
+import io.genericark.core.Tag;
 import io.genericark.crossregion.plan.Scope;
 import io.genericark.crossregion.plan.Scope.Missing;
 import io.genericark.crossregion.snapshot.Snapshot;
@@ -8,28 +10,37 @@ import io.genericark.crossregion.topology.TableId;
 import io.genericark.shell.rehearsal.VipRehearsal;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.text.TextFile;
 import io.genericark.text.UnknownEncodingException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** A stored topology to rehearse on, without a node or AWS. The other options are like the kit's parameters. */
-final class SnapshotOptions {
+/** Which VIPs to rehearse on: those of a resource, as this node observes them now, or those of a file. Options override the kit's parameters. */
+final class VipOptions {
+    private static final String KIT = "cross-region-tgw";
+
+    @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class)
+    private @Nullable Tag tag;
+
     @Option(
             names = "--from-snapshot",
             paramLabel = "FILE",
-            description = "use this stored topology of several regions, and contact neither a node nor AWS")
+            description = "use this stored topology instead of a TAG, and contact neither a node nor AWS")
     private @Nullable Path file;
 
     @Option(
             names = "--to",
             paramLabel = "NODE",
-            description = "the node to move the VIPs to, or the id of its interface")
+            completionCandidates = NodeNames.class,
+            description = "the node to move the VIPs to, or the id of its interface; default: they stay where they are")
     private @Nullable String to;
 
     @Option(names = "--create-missing", description = "create a route for the VIP in tables that have none")
@@ -46,7 +57,7 @@ final class SnapshotOptions {
             names = "--tables-include",
             paramLabel = "TABLE,...",
             split = ",",
-            description = "change only these tables; default: all")
+            description = "change only these tables; default: as the resource does")
     private Set<String> include = new LinkedHashSet<>();
 
     @Option(
@@ -56,29 +67,77 @@ final class SnapshotOptions {
             description = "do not change these tables")
     private Set<String> exclude = new LinkedHashSet<>();
 
-    boolean areGiven() {
-        return file != null;
+    /** Whether a move is asked for, not only the present state. */
+    boolean isMove() {
+        return to != null;
     }
 
-    VipRehearsal rehearsal() {
-        if (file == null || to == null) {
-            throw new CommandFailure(Exit.USAGE, "a rehearsal needs both --from-snapshot FILE and --to NODE");
-        }
+    /** The resource, if it is all that was given. */
+    Optional<Tag> onlyTag() {
+        return file == null && to == null ? Optional.ofNullable(tag) : Optional.empty();
+    }
+
+    /** Whether this resource's kit observes what a rehearsal needs. */
+    static boolean canRehearse(ClusterSnapshot look, Tag tag) {
+        return KitCompatibility.bare(Found.resource(look, tag).kit()).equals(KIT);
+    }
+
+    VipRehearsal rehearsal(Ark ark) {
         try {
-            return VipRehearsal.of(Snapshot.read(TextFile.read(file)), to, scope());
-        } catch (UnknownEncodingException e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
-        } catch (IOException e) {
-            throw new CommandFailure(Exit.NOT_FOUND, file + " cannot be read: " + e);
+            if (file != null) {
+                return stored(file);
+            }
+            if (tag != null) {
+                return live(ark, tag);
+            }
+            throw new CommandFailure(Exit.USAGE, "give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
         } catch (UnreadableSnapshotException e) {
-            throw new CommandFailure(Exit.FAILED, file + ": " + e.getMessage());
+            throw new CommandFailure(Exit.FAILED, (file == null ? tag : file) + ": " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(Exit.NOT_FOUND, String.valueOf(e.getMessage()));
         }
     }
 
-    private Scope scope() {
-        return new Scope(regions, tables(include), tables(exclude), createMissing ? Missing.CREATE : Missing.LEAVE);
+    private VipRehearsal stored(Path from) {
+        if (to == null) {
+            throw new CommandFailure(Exit.USAGE, "a rehearsal needs both --from-snapshot FILE and --to NODE");
+        }
+        try {
+            return rehearsal(TextFile.read(from), to);
+        } catch (UnknownEncodingException e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandFailure(Exit.NOT_FOUND, from + " cannot be read: " + e);
+        }
+    }
+
+    private VipRehearsal live(Ark ark, Tag of) {
+        var look = ark.node().look();
+        if (!canRehearse(look, of)) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    "cannot rehearse " + of + ": that needs the kit " + KIT + ", and it has "
+                            + Found.resource(look, of).kit()
+                            + ". Next, on the node that should have it: ark resource plan " + of
+                            + ", or: ark vip trace " + of);
+        }
+        var owner = look.state().placementOf(of).owner();
+        var node = to != null ? to : owner != null ? owner.value() : "";
+        if (node.isEmpty()) {
+            throw new CommandFailure(Exit.REFUSED, of + " is not in service on any node. Next: add --to NODE");
+        }
+        return rehearsal(Inspections.snapshot(ark, look, of), node);
+    }
+
+    private VipRehearsal rehearsal(String json, String node) {
+        var snapshot = Snapshot.read(json);
+        var own = snapshot.scope();
+        var scope = new Scope(
+                regions,
+                include.isEmpty() ? own.include() : tables(include),
+                own.exclude(),
+                createMissing ? Missing.CREATE : own.missing());
+        return VipRehearsal.of(snapshot, node, scope.without(tables(exclude)));
     }
 
     private static Set<TableId> tables(Set<String> ids) {

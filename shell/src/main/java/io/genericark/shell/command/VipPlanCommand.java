@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "plan",
         description = {
-            "Shows what moving the VIPs of a snapshot would change, in order and with reasons. Changes nothing.",
+            "Shows what moving the VIPs of a resource or a snapshot would change, in order and with reasons. Changes nothing.",
             "Exit code 10 if there are changes, 1 if the VIPs cannot be routed there."
         })
 final class VipPlanCommand implements Callable<Integer> {
@@ -41,7 +41,7 @@ final class VipPlanCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Mixin
-    private SnapshotOptions options = new SnapshotOptions();
+    private VipOptions options = new VipOptions();
 
     VipPlanCommand(Ark ark) {
         this.ark = ark;
@@ -49,7 +49,7 @@ final class VipPlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var rehearsal = options.rehearsal();
+        var rehearsal = options.rehearsal(ark);
         var plan = rehearsal.plan();
         ark.print(
                 () -> PlanText.of(plan, rehearsal.snapshot().topology()),

@@ -1,7 +1,5 @@
 package io.genericark.shell.command;
 
-import io.genericark.admin.AdminReply.Inspected;
-import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.core.Tag;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -12,14 +10,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "snapshot",
         description = {
-            "Saves what the kit of a VIP observes: tables, attachments, interfaces. Read-only; works on any node.",
+            "Saves what the kit of a VIP observes: tables, attachments, interfaces, filters. Read-only; works on any node.",
             "Use it anywhere with ark vip plan, verify and trace: --from-snapshot FILE --to NODE."
         })
 final class VipSnapshotCommand implements Callable<Integer> {
@@ -41,14 +38,7 @@ final class VipSnapshotCommand implements Callable<Integer> {
             throw taken();
         }
         var look = ark.node().look();
-        var seen = Inspections.ask(ark, look, tag, Inspection.SNAPSHOT, "take a snapshot");
-        if (!seen.outcome().equals("OK")) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    "cannot take a snapshot of " + tag + ": " + seen.outcome() + ", " + seen.reason()
-                            + ". Nothing was written.");
-        }
-        write(seen);
+        write(Inspections.snapshot(ark, look, tag));
         ark.print(
                 () -> "wrote " + file + "\nNext: ark vip plan --from-snapshot " + file + " --to NODE\n",
                 () -> Json.document("ark.vip-snapshot/1", look, "file", file.toString()),
@@ -56,8 +46,7 @@ final class VipSnapshotCommand implements Callable<Integer> {
         return Exit.OK.code();
     }
 
-    private void write(Inspected seen) {
-        var text = seen.lines().stream().map(line -> line + "\n").collect(Collectors.joining());
+    private void write(String text) {
         try {
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {

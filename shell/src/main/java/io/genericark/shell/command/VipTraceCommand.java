@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.core.Tag;
 import io.genericark.crossregion.walk.Dot;
@@ -8,7 +9,6 @@ import io.genericark.crossregion.walk.Picture;
 import io.genericark.crossregion.walk.Walk;
 import io.genericark.crossregion.walk.WalkJson;
 import io.genericark.crossregion.walk.WalkText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,13 +18,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
         name = "trace",
         description = {
-            "Follows a packet to the VIP, from every source that the kit knows.",
-            "With --from-snapshot: table by table from every VPC and zone and back, as after a move to --to."
+            "Follows a packet to the VIP, table by table, from every source that the kit knows, and back.",
+            "With --to: as after a move to that node."
         })
 final class VipTraceCommand implements Callable<Integer> {
     enum Drawing {
@@ -34,19 +33,16 @@ final class VipTraceCommand implements Callable<Integer> {
 
     private final Ark ark;
 
-    @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class)
-    private @Nullable Tag tag;
+    @Mixin
+    private VipOptions vips = new VipOptions();
 
     @Mixin
-    private SnapshotOptions options = new SnapshotOptions();
-
-    @Option(names = "--unmoved", description = "trace packets as before the move")
-    private boolean unmoved;
+    private WalkOptions options = new WalkOptions();
 
     @Option(
             names = "--draw",
             paramLabel = "LANGUAGE",
-            description = "draw the routes in the snapshot as a diagram: mermaid, or dot for Graphviz")
+            description = "draw the routes as a diagram: mermaid, or dot for Graphviz")
     private @Nullable Drawing drawing;
 
     VipTraceCommand(Ark ark) {
@@ -55,18 +51,21 @@ final class VipTraceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (options.areGiven()) {
-            return onSnapshot();
-        }
-        if (tag == null || drawing != null) {
-            throw new CommandFailure(Exit.USAGE, "give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
-        }
-        return onNode(tag);
+        var tag = vips.onlyTag().filter(_ -> drawing == null && !options.areGiven());
+        return tag.isPresent() ? inspection(tag.get()) : rehearsal();
     }
 
-    private int onNode(Tag of) {
+    /** Works with every kit that can trace. Its exit code says only whether it could. */
+    private int inspection(Tag of) {
         var look = ark.node().look();
-        var seen = Inspections.ask(ark, look, of, Inspection.TRACE, "trace");
+        var owner = look.state().placementOf(of).owner();
+        var seen = VipOptions.canRehearse(look, of) && owner != null
+                ? new Inspected(
+                        "OK",
+                        "in service on " + owner,
+                        joined(options.walks(ark, vips), WalkText::ways).lines().toList(),
+                        List.of())
+                : Inspections.ask(ark, look, of, Inspection.TRACE, "trace");
         ark.print(
                 () -> of + ": " + Inspections.textOfTrace(seen),
                 () -> Json.document("ark.inspection/1", look, "inspection", seen),
@@ -74,9 +73,8 @@ final class VipTraceCommand implements Callable<Integer> {
         return seen.outcome().equals("OK") ? Exit.OK.code() : Exit.FAILED.code();
     }
 
-    private int onSnapshot() {
-        var rehearsal = options.rehearsal();
-        var walks = unmoved ? rehearsal.before() : rehearsal.after();
+    private int rehearsal() {
+        var walks = options.walks(ark, vips);
         ark.print(
                 () -> joined(walks, this::shown),
                 () -> joined(walks, WalkJson::of),

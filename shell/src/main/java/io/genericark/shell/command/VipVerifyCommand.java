@@ -9,22 +9,21 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 @Command(
         name = "verify",
         description = {
-            "Checks that packets from every VPC and zone of a snapshot reach its VIPs and return after the move.",
-            "Exit code 1 if some do not arrive."
+            "Checks that packets from every VPC and from on premises reach a VIP and return: now, or after a move to --to.",
+            "Names what is missing, with the command that adds it. Exit code 1 if some do not arrive."
         })
 final class VipVerifyCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Mixin
-    private SnapshotOptions options = new SnapshotOptions();
+    private VipOptions vips = new VipOptions();
 
-    @Option(names = "--unmoved", description = "check packets as before the move")
-    private boolean unmoved;
+    @Mixin
+    private WalkOptions options = new WalkOptions();
 
     VipVerifyCommand(Ark ark) {
         this.ark = ark;
@@ -32,8 +31,7 @@ final class VipVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var rehearsal = options.rehearsal();
-        var walks = unmoved ? rehearsal.before() : rehearsal.after();
+        var walks = options.walks(ark, vips);
         ark.print(
                 () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
                 () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),

@@ -8,13 +8,14 @@ import io.genericark.crossregion.plan.Scope;
 import io.genericark.crossregion.snapshot.Snapshot;
 import io.genericark.crossregion.topology.Eni;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Clients;
 import io.genericark.crossregion.walk.Walk;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A move of VIPs on a stored topology. Pure: contacts neither a node nor AWS, and writes nothing.
+ * A move of VIPs on an observed topology. Pure: contacts neither a node nor AWS, and writes nothing.
  *
  * @param owner the interface that they are moved to
  */
@@ -33,18 +34,18 @@ public record VipRehearsal(Snapshot snapshot, EniId owner, Plan plan) {
     }
 
     /** Where packets to each VIP go before anything is changed. */
-    public List<Walk> before() {
-        return walks(snapshot.topology());
+    public List<Walk> before(Clients clients) {
+        return walks(snapshot.topology(), clients);
     }
 
     /** Where packets to each VIP go once the plan has been carried out. */
-    public List<Walk> after() {
-        return walks(AppliedPlan.of(snapshot.topology(), plan.changes()));
+    public List<Walk> after(Clients clients) {
+        return walks(AppliedPlan.of(snapshot.topology(), plan.changes()), clients);
     }
 
-    private List<Walk> walks(Topology topology) {
+    private List<Walk> walks(Topology topology, Clients clients) {
         return snapshot.vips().stream()
-                .map(vip -> Walk.of(topology, owner, vip))
+                .map(vip -> Walk.of(topology, snapshot.access(), owner, vip, clients))
                 .toList();
     }
 

@@ -76,6 +76,28 @@ record Ec2Reads(Ec2Calls ec2) {
                         .networkInterfaces());
     }
 
+    List<software.amazon.awssdk.services.ec2.model.SecurityGroup> securityGroups(Collection<String> vpcs)
+            throws KitException {
+        return all(
+                "DescribeSecurityGroups",
+                "the security groups",
+                () -> ec2.reader()
+                        .describeSecurityGroupsPaginator(it -> it.maxResults(PAGE)
+                                .filters(filter("vpc-id", vpcs))
+                                .overrideConfiguration(ec2.bounds().read()))
+                        .securityGroups());
+    }
+
+    List<software.amazon.awssdk.services.ec2.model.NetworkAcl> networkAcls() throws KitException {
+        return all(
+                "DescribeNetworkAcls",
+                "the network ACLs",
+                () -> ec2.reader()
+                        .describeNetworkAclsPaginator(it -> it.maxResults(PAGE)
+                                .overrideConfiguration(ec2.bounds().read()))
+                        .networkAcls());
+    }
+
     List<TransitGateway> transitGateways() throws KitException {
         return all(
                 "DescribeTransitGateways",

@@ -6,58 +6,74 @@ import io.genericark.crossregion.topology.AttachmentId;
 import io.genericark.crossregion.topology.Destination;
 import io.genericark.crossregion.topology.Origin;
 import io.genericark.crossregion.topology.TableId;
+import io.genericark.crossregion.topology.TgwId;
 import io.genericark.crossregion.topology.TgwRoute;
 import io.genericark.crossregion.topology.TgwTable;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.topology.TopologyIndex;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /**
- * Remembers the attachment of each static route to a VIP, and names it again after it was deleted. Sources disagree on whether EC2
- * still names it then. A route without an attachment looks like one that drops packets on purpose, which is never overwritten.
+ * Names the deleted attachment of a static route to a VIP. Sources disagree on whether EC2 still does; without an attachment, a route looks
+ * like one that drops packets on purpose, which is never overwritten.
+ *
+ * <p>If the route was seen before, that tells which it is. Otherwise it is taken to have led to a deleted peering of its gateway, or to a deleted
+ * attachment of a node's VPC, if EC2 still lists one.
  *
  * <p>In memory only. Thread-safe.
  */
 final class LastAttachments {
-
-    private final Map<RouteId, AttachmentId> last = new ConcurrentHashMap<>();
+    /** Empty for a route that drops packets on purpose. */
+    private final Map<RouteId, Optional<AttachmentId>> last = new ConcurrentHashMap<>();
 
     private record RouteId(TableId table, Destination destination) {}
 
     /** The topology in which routes to these VIPs name their deleted attachments. */
     Topology named(Topology seen, List<CidrBlock> vips) {
-        Set<AttachmentId> existing = seen.attachments().stream()
-                .filter(attachment -> attachment.state() != Attachment.State.GONE)
-                .map(Attachment::id)
-                .collect(Collectors.toSet());
+        TopologyIndex index = new TopologyIndex(seen);
         return seen.with(
                 seen.routeTables(),
                 seen.tgwTables().stream()
-                        .map(table -> named(table, vips, existing))
+                        .map(table -> named(table, vips, index))
                         .toList());
     }
 
-    private TgwTable named(TgwTable table, List<CidrBlock> vips, Set<AttachmentId> existing) {
+    private TgwTable named(TgwTable table, List<CidrBlock> vips, TopologyIndex index) {
         return table.with(table.routes().stream()
                 .map(route -> route.origin() == Origin.STATIC && isFor(vips, route.destination())
-                        ? named(table.id(), route, existing)
+                        ? named(table, route, index)
                         : route)
                 .toList());
     }
 
-    private TgwRoute named(TableId table, TgwRoute route, Set<AttachmentId> existing) {
-        RouteId id = new RouteId(table, route.destination());
+    private TgwRoute named(TgwTable table, TgwRoute route, TopologyIndex index) {
+        RouteId id = new RouteId(table.id(), route.destination());
         if (!route.attachments().isEmpty()) {
-            last.put(id, route.attachments().getFirst());
+            last.put(id, Optional.of(route.attachments().getFirst()));
             return route;
         }
-        AttachmentId before = last.get(id);
-        return before == null || existing.contains(before)
-                ? route
-                : new TgwRoute(route.destination(), List.of(before), route.state(), route.origin());
+        return last.computeIfAbsent(id, _ -> deleted(table.tgw(), index))
+                .filter(before -> index.attachment(before).stream().allMatch(it -> it.state() == Attachment.State.GONE))
+                .map(before -> new TgwRoute(route.destination(), List.of(before), route.state(), route.origin()))
+                .orElse(route);
+    }
+
+    private static Optional<AttachmentId> deleted(TgwId tgw, TopologyIndex index) {
+        return index.attachmentsOf(tgw).stream()
+                .filter(attachment -> attachment.state() == Attachment.State.GONE)
+                .filter(attachment -> switch (attachment) {
+                    case Attachment.Peering _ -> true;
+                    case Attachment.ToVpc to ->
+                        index.topology().enis().stream()
+                                .anyMatch(eni ->
+                                        eni.node().isPresent() && eni.vpc().equals(to.vpc()));
+                    case Attachment.End _ -> false;
+                })
+                .map(Attachment::id)
+                .findFirst();
     }
 
     private static boolean isFor(List<CidrBlock> vips, Destination destination) {

@@ -5,7 +5,9 @@ import io.genericark.aws.KnownRoutes.VipRoute;
 import io.genericark.crossregion.topology.Destination;
 import io.genericark.crossregion.topology.Eni;
 import io.genericark.crossregion.topology.Place;
+import io.genericark.crossregion.topology.TableId;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.topology.TopologyIndex;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +48,15 @@ public record Observation(
     /** The same, knowing that these routes were there before. */
     public Observation without(Set<VipRoute> routes) {
         return new Observation(topology, own, link, rights, routes);
+    }
+
+    /** The tables of places for which there are no credentials. */
+    public List<TableId> unwritable() {
+        TopologyIndex index = new TopologyIndex(topology);
+        return index.tables().stream()
+                .filter(table ->
+                        index.placeOf(table).filter(rights::containsKey).isEmpty())
+                .toList();
     }
 
     /** The routes of all tables for exactly these VIPs. */

@@ -12,6 +12,7 @@
  *   <li>{@code PlaceReader}: reads one place, with {@code Interfaces} and {@code RouteDetails}, in few round trips of many calls
  *       each, the {@code CallBatch}es.
  *   <li>{@code Ec2Reads}: the calls. {@code TopologyMapper}: converts their replies to values of the topology.
+ *   <li>{@link io.genericark.crossregion.observe.AccessObserver} and {@code AccessMapper}: the same for the access rules, which only walks need.
  * </ul>
  */
 @NullMarked

@@ -2,7 +2,11 @@ package io.genericark.crossregion.plan;
 
 import io.genericark.crossregion.topology.Place;
 import io.genericark.crossregion.topology.TableId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The tables that may be written, and what to do with those without a route.
@@ -19,16 +23,23 @@ public record Scope(Set<String> regions, Set<TableId> include, Set<TableId> excl
         CREATE
     }
 
-    /** Copies. */
+    /** Copies, sorted. */
     public Scope {
-        regions = Set.copyOf(regions);
-        include = Set.copyOf(include);
-        exclude = Set.copyOf(exclude);
+        regions = Collections.unmodifiableSet(new TreeSet<>(regions));
+        include = Collections.unmodifiableSet(new TreeSet<>(include));
+        exclude = Collections.unmodifiableSet(new TreeSet<>(exclude));
     }
 
     /** All tables. */
     public static Scope all(Missing missing) {
         return new Scope(Set.of(), Set.of(), Set.of(), missing);
+    }
+
+    /** The same without these tables. */
+    public Scope without(Collection<TableId> tables) {
+        Set<TableId> more = new HashSet<>(exclude);
+        more.addAll(tables);
+        return new Scope(regions, include, more, missing);
     }
 
     /** Whether a table may be written. */

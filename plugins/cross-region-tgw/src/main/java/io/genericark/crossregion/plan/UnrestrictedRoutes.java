@@ -46,6 +46,12 @@ public final class UnrestrictedRoutes {
         return Optional.empty();
     }
 
+    /** Where a table should send the VIP; empty if no route could lead from there to the owner. */
+    public Optional<NextHop> nextHop(TableId table) {
+        return Optional.ofNullable(choices.get(table))
+                .map(choice -> choice.nextHops().getFirst());
+    }
+
     private boolean isNearer(TableId next, RouteChoice than) {
         RouteChoice choice = choices.get(next);
         return choice != null && choice.stage() < than.stage();

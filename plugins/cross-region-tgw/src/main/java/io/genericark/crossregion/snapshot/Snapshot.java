@@ -7,7 +7,10 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import io.genericark.aws.CidrBlock;
+import io.genericark.crossregion.plan.Scope;
+import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Clients;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,10 +27,16 @@ import tools.jackson.databind.json.JsonMapper;
  * observation.
  *
  * <p>Reading is strict: unknown, missing or null fields are rejected, because a plan for part of a topology would be wrong.
+ *
+ * @param scope the tables that the resource writes
+ * @param clients as the parameters of the resource describe them
  */
-public record Snapshot(List<CidrBlock> vips, Topology topology) {
+public record Snapshot(List<CidrBlock> vips, Scope scope, Clients clients, Topology topology, AccessRules access) {
     /** The format that is written. The number changes whenever an older version could not read it. */
-    public static final String FORMAT = "ark.vip-topology/1";
+    public static final String FORMAT = "ark.vip-topology/2";
+
+    /** Has the VIPs and the topology only. */
+    private static final String FIRST_FORMAT = "ark.vip-topology/1";
 
     private static final DefaultPrettyPrinter LINES = new DefaultPrettyPrinter(
                     Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER))
@@ -54,30 +63,52 @@ public record Snapshot(List<CidrBlock> vips, Topology topology) {
         vips = List.copyOf(vips);
     }
 
+    /** Of a resource with default parameters, and without access rules. */
+    public Snapshot(List<CidrBlock> vips, Topology topology) {
+        this(vips, Scope.all(Scope.Missing.LEAVE), Clients.UNSPECIFIED, topology, AccessRules.NONE);
+    }
+
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Header(String format) {}
 
-    private record Document(String format, List<CidrBlock> vips, Topology topology) {}
+    private record Document(
+            String format, List<CidrBlock> vips, Scope scope, Clients clients, Topology topology, AccessRules access) {
+        Snapshot snapshot() {
+            return new Snapshot(vips, scope, clients, topology, access);
+        }
+    }
+
+    private record FirstDocument(String format, List<CidrBlock> vips, Topology topology) {
+        Snapshot snapshot() {
+            return new Snapshot(vips, topology);
+        }
+    }
 
     /** The text, with a final line break. */
     public String write() {
-        return MAPPER.writer().with(LINES).writeValueAsString(new Document(FORMAT, vips, topology)) + "\n";
+        return MAPPER.writer()
+                        .with(LINES)
+                        .writeValueAsString(new Document(FORMAT, vips, scope, clients, topology, access))
+                + "\n";
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Reads what {@link #write} wrote, in this version or an earlier one.
      *
      * @throws UnreadableSnapshotException if it is anything else; the format is checked first, so that a newer snapshot is reported as such
      */
     public static Snapshot read(String json) {
         String format = parse(json, Header.class).format();
-        if (!format.equals(FORMAT)) {
-            throw new UnreadableSnapshotException("cannot read a snapshot of format " + format + ": this version reads "
-                    + FORMAT + "; use the version of ark that wrote it, or take a new snapshot");
-        }
-        Document document = parse(json, Document.class);
-        Consistency.check(document.topology());
-        return new Snapshot(document.vips(), document.topology());
+        Snapshot snapshot = switch (format) {
+            case FORMAT -> parse(json, Document.class).snapshot();
+            case FIRST_FORMAT -> parse(json, FirstDocument.class).snapshot();
+            default ->
+                throw new UnreadableSnapshotException(
+                        "cannot read a snapshot of format " + format + ": this version reads up to " + FORMAT
+                                + "; use the version of ark that wrote it, or take a new snapshot");
+        };
+        Consistency.check(snapshot.topology());
+        return snapshot;
     }
 
     private static <T> T parse(String json, Class<T> type) {

@@ -6,6 +6,7 @@ import io.genericark.aws.EniId;
 import io.genericark.crossregion.topology.Attachment;
 import io.genericark.crossregion.topology.AttachmentId;
 import io.genericark.crossregion.topology.Destination;
+import io.genericark.crossregion.topology.PortRange;
 import io.genericark.crossregion.topology.SubnetId;
 import io.genericark.crossregion.topology.TableId;
 import io.genericark.crossregion.topology.Target;
@@ -38,6 +39,7 @@ final class TopologyModule extends SimpleModule {
         text(EniId.class, EniId::new);
         text(CidrBlock.class, CidrBlock::parse);
         text(Target.class, Target::parse);
+        text(PortRange.class, PortRange::parse);
         addSerializer(Destination.class, new DestinationSerializer());
         addDeserializer(Destination.class, new DestinationDeserializer());
         setMixInAnnotation(Attachment.class, Named.class);

@@ -14,8 +14,15 @@ public sealed interface Destination {
     /** The length of the longest of its prefixes that contains an address; -1 if none does. */
     int prefix(CidrBlock address);
 
+    List<CidrBlock> blocks();
+
     /** One block of addresses. */
     record Block(CidrBlock block) implements Destination {
+        @Override
+        public List<CidrBlock> blocks() {
+            return List.of(block);
+        }
+
         @Override
         public int prefix(CidrBlock address) {
             return block.contains(address) ? block.prefix() : -1;
@@ -36,6 +43,11 @@ public sealed interface Destination {
         /** Copies. */
         public PrefixList {
             entries = List.copyOf(entries);
+        }
+
+        @Override
+        public List<CidrBlock> blocks() {
+            return entries;
         }
 
         @Override

@@ -145,10 +145,15 @@ public final class TopologyIndex {
 
     /** The peerings of a transit gateway, in any state. */
     public List<Peering> peeringsOf(TgwId tgw) {
-        return attachmentsOfTgws.getOrDefault(tgw, List.of()).stream()
+        return attachmentsOf(tgw).stream()
                 .filter(Peering.class::isInstance)
                 .map(Peering.class::cast)
                 .toList();
+    }
+
+    /** The attachments of a transit gateway, in any state. */
+    public List<Attachment> attachmentsOf(TgwId tgw) {
+        return attachmentsOfTgws.getOrDefault(tgw, List.of());
     }
 
     /** The table that routes packets from an attachment into a transit gateway. */

@@ -9,6 +9,7 @@
  *       {@link io.genericark.crossregion.topology.Eni}.
  *   <li>Transit gateways: {@link io.genericark.crossregion.topology.Tgw}, {@link io.genericark.crossregion.topology.Attachment},
  *       {@link io.genericark.crossregion.topology.TgwTable}, {@link io.genericark.crossregion.topology.TgwRoute}.
+ *   <li>{@link io.genericark.crossregion.topology.AccessRules}: security groups, network ACLs and allowed prefixes.
  *   <li>What could not be observed: {@link io.genericark.crossregion.topology.UnreadPlace}.
  *   <li>{@link io.genericark.crossregion.topology.TopologyIndex}: finds objects by id, and the route that a packet takes.
  * </ul>

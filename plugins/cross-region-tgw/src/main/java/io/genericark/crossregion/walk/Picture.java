@@ -71,8 +71,7 @@ public record Picture(String title, List<Node> nodes, List<Edge> edges) {
 
         private void draw(Way way, List<String> wrong) {
             Source source = way.source();
-            Node at =
-                    node("source " + source, Shape.SOURCE, source.place().region(), source.vpc() + " " + source.zone());
+            Node at = node("source " + source, Shape.SOURCE, source.place().region(), source.label());
             String label = "";
             for (Hop hop : way.hops()) {
                 Shape shape = wrong.contains(hop.table().value()) ? Shape.WRONG_TABLE : Shape.TABLE;
@@ -89,7 +88,7 @@ public record Picture(String title, List<Node> nodes, List<Edge> edges) {
             return switch (way.verdict().kind()) {
                 case ARRIVES -> node("end " + reason, Shape.OWNER, "", reason);
                 case UNKNOWN -> node("end " + reason, Shape.UNKNOWN, "", reason);
-                case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER -> node("end " + reason, Shape.LOST, "", reason);
+                case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER, BLOCKED -> node("end " + reason, Shape.LOST, "", reason);
             };
         }
 

@@ -1,20 +1,104 @@
 package io.genericark.crossregion.walk;
 
+import io.genericark.aws.CidrBlock;
+import io.genericark.crossregion.topology.Attachment;
 import io.genericark.crossregion.topology.Place;
 import io.genericark.crossregion.topology.SubnetId;
 import io.genericark.crossregion.topology.VpcId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A possible location of clients: subnets of a VPC in one zone with the same table, and so with the same path. */
-public record Source(VpcId vpc, Place place, String zone, List<SubnetId> subnets) {
-    /** Copies. */
-    public Source {
-        subnets = List.copyOf(subnets);
+/** A possible location of clients. */
+public sealed interface Source {
+    Place place();
+
+    /** The addresses of its clients; none if they are not known. */
+    List<CidrBlock> blocks();
+
+    /** The ids by which an operator can choose it. */
+    List<String> names();
+
+    /** A few words for a picture. */
+    String label();
+
+    /** Subnets of a VPC in one zone whose packets take the same path. */
+    record InVpc(VpcId vpc, Place place, String zone, List<SubnetId> subnets, List<CidrBlock> blocks)
+            implements Source {
+        /** Copies. */
+        public InVpc {
+            subnets = List.copyOf(subnets);
+            blocks = List.copyOf(blocks);
+        }
+
+        @Override
+        public List<String> names() {
+            return Stream.concat(
+                            Stream.of(place.region(), vpc.value(), zone),
+                            subnets.stream().map(SubnetId::value))
+                    .toList();
+        }
+
+        @Override
+        public String label() {
+            return vpc + " " + zone;
+        }
+
+        @Override
+        public String toString() {
+            return label() + " (" + subnets.stream().map(SubnetId::value).collect(Collectors.joining(", ")) + ")";
+        }
     }
 
-    @Override
-    public String toString() {
-        return vpc + " " + zone + " (" + subnets.stream().map(SubnetId::value).collect(Collectors.joining(", ")) + ")";
+    /** A network outside AWS, behind a Direct Connect, VPN or Connect attachment. */
+    record OnPremises(Attachment.End attachment, Place place, Optional<CidrBlock> network) implements Source {
+        @Override
+        public List<CidrBlock> blocks() {
+            return network.stream().toList();
+        }
+
+        @Override
+        public List<String> names() {
+            return List.of(place.region(), attachment.id().value(), attachment.resource());
+        }
+
+        @Override
+        public String label() {
+            return network.map(block -> block + " by ").orElse("")
+                    + attachment.kind().shown();
+        }
+
+        @Override
+        public String toString() {
+            return label() + " (" + attachment.id() + ")";
+        }
+    }
+
+    /**
+     * Addresses of clients that belong to no subnet and that no route leads to.
+     *
+     * @param place that of the active node
+     */
+    record NotFound(CidrBlock block, Place place) implements Source {
+        @Override
+        public List<CidrBlock> blocks() {
+            return List.of(block);
+        }
+
+        @Override
+        public List<String> names() {
+            return List.of();
+        }
+
+        @Override
+        public String label() {
+            return block.toString();
+        }
+
+        @Override
+        public String toString() {
+            return label();
+        }
     }
 }

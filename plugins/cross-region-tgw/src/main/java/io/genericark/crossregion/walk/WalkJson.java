@@ -14,7 +14,8 @@ public final class WalkJson {
 
     private WalkJson() {}
 
-    private record Document(String format, String vip, String owner, boolean good, List<OneWay> ways) {}
+    private record Document(
+            String format, String vip, String owner, boolean good, List<String> ports, List<OneWay> ways) {}
 
     private record OneWay(
             String direction,
@@ -23,21 +24,33 @@ public final class WalkJson {
             String vpc,
             String zone,
             List<String> subnets,
+            String attachment,
+            List<String> clients,
             String verdict,
             String reason,
+            List<String> next,
+            List<String> conditions,
             Optional<String> wrong,
             List<OneHop> hops) {
+
         static OneWay of(Way way) {
             Source source = way.source();
+            Optional<Source.InVpc> inVpc = source instanceof Source.InVpc it ? Optional.of(it) : Optional.empty();
             return new OneWay(
                     lower(way.direction()),
                     source.place().region(),
                     source.place().account(),
-                    source.vpc().value(),
-                    source.zone(),
-                    source.subnets().stream().map(Object::toString).toList(),
+                    inVpc.map(it -> it.vpc().value()).orElse(""),
+                    inVpc.map(Source.InVpc::zone).orElse(""),
+                    inVpc.map(it -> texts(it.subnets())).orElse(List.of()),
+                    source instanceof Source.OnPremises outside
+                            ? outside.attachment().id().value()
+                            : "",
+                    texts(source.blocks()),
                     lower(way.verdict().kind()),
                     way.verdict().reason(),
+                    way.verdict().next(),
+                    way.verdict().conditions(),
                     way.wrong().map(Object::toString),
                     way.hops().stream().map(OneHop::of).toList());
         }
@@ -56,7 +69,12 @@ public final class WalkJson {
                 walk.vip().toString(),
                 walk.owner(),
                 walk.isGood(),
+                texts(walk.ports()),
                 walk.ways().stream().map(OneWay::of).toList()));
+    }
+
+    private static List<String> texts(List<?> values) {
+        return values.stream().map(Object::toString).toList();
     }
 
     private static String lower(Enum<?> name) {

@@ -1,12 +1,16 @@
 package io.genericark.crossregion.walk;
 
 import io.genericark.aws.EniId;
+import io.genericark.crossregion.topology.Attachment;
 import io.genericark.crossregion.topology.Eni;
+import io.genericark.crossregion.topology.SubnetId;
 import io.genericark.crossregion.topology.TopologyIndex;
 import io.genericark.crossregion.topology.VpcId;
 import io.genericark.crossregion.walk.Verdict.Kind;
+import java.util.List;
+import java.util.Optional;
 
-/** The intended destination of a packet, and the verdict if it ends in a VPC or at an interface. */
+/** The intended destination of a packet, and the verdict if it ends in a VPC, at an interface or outside AWS. */
 sealed interface WalkTarget {
 
     /** The packet takes a VPC's local route. */
@@ -15,8 +19,21 @@ sealed interface WalkTarget {
     /** A route of a VPC sends the packet to an interface. */
     Verdict at(EniId id, TopologyIndex index);
 
+    /** A transit gateway sends the packet out of AWS. */
+    default Verdict beyond(Attachment.End end) {
+        return new Verdict(Kind.LEAVES, "leaves through the " + end.kind().shown() + " " + end.resource());
+    }
+
+    /** The subnet in which it is, if any. */
+    Optional<SubnetId> subnet();
+
     /** The interface of the active node. */
     record Owner(Eni eni) implements WalkTarget {
+        @Override
+        public Optional<SubnetId> subnet() {
+            return Optional.of(eni.subnet());
+        }
+
         @Override
         public Verdict kept(VpcId vpc) {
             return new Verdict(
@@ -38,8 +55,43 @@ sealed interface WalkTarget {
         }
     }
 
-    /** The VPC of a client. */
-    record Client(VpcId vpc) implements WalkTarget {
+    /** The network behind an attachment. */
+    record OnPremises(Attachment.End attachment) implements WalkTarget {
+        @Override
+        public Optional<SubnetId> subnet() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Verdict kept(VpcId vpc) {
+            return new Verdict(Kind.REACHES_ANOTHER, "reaches " + vpc + ", which also has the client's addresses");
+        }
+
+        @Override
+        public Verdict at(EniId id, TopologyIndex index) {
+            return new Verdict(Kind.LEAVES, "leaves through " + id);
+        }
+
+        @Override
+        public Verdict beyond(Attachment.End end) {
+            if (end.kind() == Attachment.Kind.OTHER) {
+                return WalkTarget.super.beyond(end);
+            }
+            List<String> conditions = end.equals(attachment)
+                    ? List.of()
+                    : List.of(
+                            "the other side accepts replies by " + end.id() + " to what it sent by " + attachment.id());
+            return new Verdict(Kind.ARRIVES, "returns by " + end.id(), List.of(), conditions);
+        }
+    }
+
+    /** The subnet of a client. */
+    record Client(VpcId vpc, SubnetId own) implements WalkTarget {
+        @Override
+        public Optional<SubnetId> subnet() {
+            return Optional.of(own);
+        }
+
         @Override
         public Verdict kept(VpcId other) {
             return other.equals(vpc)

@@ -1,5 +1,6 @@
 package io.genericark.crossregion.walk;
 
+import io.genericark.crossregion.topology.PortRange;
 import io.genericark.crossregion.walk.Verdict.Kind;
 import io.genericark.crossregion.walk.Way.Direction;
 import java.util.List;
@@ -21,7 +22,9 @@ public final class WalkText {
     }
 
     private static String of(Walk walk, boolean all) {
-        StringBuilder text = new StringBuilder(walk.vip() + " -> " + walk.owner() + "\n");
+        String ports = walk.ports().stream().map(PortRange::toString).collect(Collectors.joining(", "));
+        StringBuilder text =
+                new StringBuilder(walk.vip() + (ports.isEmpty() ? "" : " " + ports) + " -> " + walk.owner() + "\n");
         for (Way way : walk.ways()) {
             boolean good = way.verdict().kind() == Kind.ARRIVES;
             text.append(head(way));
@@ -29,6 +32,12 @@ public final class WalkText {
                 way.hops().forEach(hop -> text.append(line(hop)));
                 way.wrong().ifPresent(table -> text.append("        first wrong: " + table + "\n"));
             }
+            way.verdict().conditions().forEach(condition -> text.append("        only if " + condition + "\n"));
+            way.verdict().next().forEach(command -> text.append("        Next: " + command + "\n"));
+        }
+        if (ports.isEmpty()) {
+            text.append(
+                    "Security groups and network ACLs were not checked: give --port, or set the parameter ports.\n");
         }
         return text.append(sum(walk.ways())).toString();
     }
@@ -46,6 +55,7 @@ public final class WalkText {
             case LOOP -> "LOOP";
             case BLACKHOLE -> "LOST";
             case LEAVES -> "LEAVES";
+            case BLOCKED -> "BLOCKED";
             case REACHES_ANOTHER -> "OTHER";
         };
     }

@@ -5,6 +5,7 @@ import io.genericark.crossregion.topology.Attachment;
 import io.genericark.crossregion.topology.Attachment.Peering;
 import io.genericark.crossregion.topology.Attachment.ToVpc;
 import io.genericark.crossregion.topology.AttachmentId;
+import io.genericark.crossregion.topology.NetworkAcl;
 import io.genericark.crossregion.topology.Origin;
 import io.genericark.crossregion.topology.Place;
 import io.genericark.crossregion.topology.Route;
@@ -20,6 +21,7 @@ import io.genericark.crossregion.topology.TgwRoute;
 import io.genericark.crossregion.topology.TgwTable;
 import io.genericark.crossregion.topology.TopologyIndex;
 import io.genericark.crossregion.topology.VpcId;
+import io.genericark.crossregion.walk.PacketFilters.Border;
 import io.genericark.crossregion.walk.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,19 +29,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Follows packets to one address. If AWS may send a packet along several paths, all are followed and the worst result counts. Pure.
  *
  * <p>A transit gateway keeps a packet in its zone if the outgoing attachment has a subnet there. A packet from a peering has no zone.
+ *
+ * <p>Network ACLs apply where a packet goes from one subnet to another. On its way into a transit gateway it always leaves its subnet and enters
+ * that of the attachment, even if they are the same. On its way out, it starts inside the attachment's subnet.
  */
 final class Walker {
 
     private final TopologyIndex index;
     private final CidrBlock to;
     private final WalkTarget goal;
+    private final Function<List<Border>, Verdict> filters;
 
-    Walker(TopologyIndex index, CidrBlock to, WalkTarget goal) {
+    /** {@code filters} checks a packet whose routes lead to the goal, by the borders that it has crossed. */
+    Walker(TopologyIndex index, CidrBlock to, WalkTarget goal, Function<List<Border>, Verdict> filters) {
+        this.filters = filters;
         this.index = index;
         this.to = to;
         this.goal = goal;
@@ -50,34 +59,47 @@ final class Walker {
     /** The current table of a packet. Its zone is unknown after a peering. */
     private record At(TableId table, Optional<String> zone) {}
 
-    private record Trail(List<Hop> hops, Set<At> seen) {
+    private record Trail(List<Hop> hops, Set<At> seen, List<Border> borders) {
+        static final Trail START = new Trail(List.of(), Set.of(), List.of());
+
         Trail with(Hop hop) {
             List<Hop> more = new ArrayList<>(hops);
             more.add(hop);
-            return new Trail(more, seen);
+            return new Trail(more, seen, borders);
         }
 
         Trail at(At at) {
             Set<At> more = new HashSet<>(seen);
             more.add(at);
-            return new Trail(hops, more);
+            return new Trail(hops, more, borders);
+        }
+
+        Trail crossing(String region, SubnetId from, SubnetId into) {
+            List<Border> more = new ArrayList<>(borders);
+            more.add(new Border(from, region, NetworkAcl.Direction.OUTBOUND));
+            more.add(new Border(into, region, NetworkAcl.Direction.INBOUND));
+            return new Trail(hops, seen, more);
         }
     }
 
     Ended from(SubnetId subnet) {
-        return enter(subnet, new Trail(List.of(), Set.of()));
+        return enter(subnet, Trail.START);
+    }
+
+    Ended from(Attachment.End attachment) {
+        return arrive(attachment.tgw(), attachment.id(), Optional.empty(), Trail.START);
     }
 
     private Ended enter(SubnetId id, Trail trail) {
         Optional<Subnet> subnet = index.subnet(id);
         Optional<RouteTable> table = index.tableOf(id);
         return subnet.isPresent() && table.isPresent()
-                ? inVpc(table.get(), subnet.get().zone(), trail)
+                ? inVpc(table.get(), subnet.get(), trail)
                 : end(trail, Kind.UNKNOWN, "the route table of " + id + " was not found");
     }
 
-    private Ended inVpc(RouteTable table, String zone, Trail trail) {
-        At at = new At(table.id(), Optional.of(zone));
+    private Ended inVpc(RouteTable table, Subnet from, Trail trail) {
+        At at = new At(table.id(), Optional.of(from.zone()));
         if (trail.seen().contains(at)) {
             return end(trail, Kind.LOOP, "loops back to " + table.id());
         }
@@ -90,10 +112,10 @@ final class Walker {
                     Kind.BLACKHOLE,
                     "no route of " + table.id() + " matches " + to);
         }
-        return worst(routes, route -> take(route, table, zone, here));
+        return worst(routes, route -> take(route, table, from, here));
     }
 
-    private Ended take(Route route, RouteTable table, String zone, Trail trail) {
+    private Ended take(Route route, RouteTable table, Subnet from, Trail trail) {
         Trail next = trail.with(new Hop(
                 table.id(),
                 table.vpc().value(),
@@ -104,14 +126,28 @@ final class Walker {
             return end(next, Kind.BLACKHOLE, "its route in " + table.id() + " is a blackhole");
         }
         return switch (route.target()) {
-            case Target.Local _ -> new Ended(next.hops(), goal.kept(table.vpc()));
-            case Target.Eni(var eni) -> new Ended(next.hops(), goal.at(eni, index));
+            case Target.Local _ -> filtered(goal.kept(table.vpc()), toGoal(table, from, next));
+            case Target.Eni(var eni) -> filtered(goal.at(eni, index), toGoal(table, from, next));
             case Target.Other(var id) -> end(next, Kind.LEAVES, "leaves through " + id);
-            case Target.Tgw(var tgw) -> intoTgw(tgw, table.vpc(), zone, next);
+            case Target.Tgw(var tgw) -> intoTgw(tgw, table, from, next);
         };
     }
 
-    private Ended intoTgw(TgwId id, VpcId vpc, String zone, Trail trail) {
+    private Trail toGoal(RouteTable table, Subnet from, Trail trail) {
+        return goal.subnet()
+                .filter(subnet -> !subnet.equals(from.id()))
+                .map(subnet -> trail.crossing(table.place().region(), from.id(), subnet))
+                .orElse(trail);
+    }
+
+    private Ended filtered(Verdict verdict, Trail trail) {
+        return new Ended(
+                trail.hops(), verdict.kind() == Kind.ARRIVES ? verdict.and(filters.apply(trail.borders())) : verdict);
+    }
+
+    private Ended intoTgw(TgwId id, RouteTable table, Subnet from, Trail trail) {
+        VpcId vpc = table.vpc();
+        String zone = from.zone();
         if (index.tgw(id).isEmpty()) {
             return end(
                     trail,
@@ -122,10 +158,21 @@ final class Walker {
         if (attachment.isEmpty()) {
             return end(trail, Kind.BLACKHOLE, vpc + " has no available attachment to " + id);
         }
-        if (!index.zonesOf(attachment.get()).contains(zone)) {
+        List<SubnetId> entry = subnetsIn(Optional.of(zone), attachment.get());
+        if (entry.isEmpty()) {
             return end(trail, Kind.BLACKHOLE, attachment.get().id() + " to " + id + " has no subnet in " + zone);
         }
-        return arrive(id, attachment.get().id(), Optional.of(zone), trail);
+        return arrive(
+                id,
+                attachment.get().id(),
+                Optional.of(zone),
+                trail.crossing(table.place().region(), from.id(), entry.getFirst()));
+    }
+
+    private List<SubnetId> subnetsIn(Optional<String> zone, ToVpc attachment) {
+        return attachment.subnets().stream()
+                .filter(id -> index.subnet(id).map(Subnet::zone).equals(zone))
+                .toList();
     }
 
     private Ended arrive(TgwId id, AttachmentId by, Optional<String> zone, Trail trail) {
@@ -174,8 +221,7 @@ final class Walker {
         return switch (attachment.get()) {
             case ToVpc to -> intoVpc(to, zone, trail);
             case Peering peering -> over(peering, from, trail);
-            case Attachment.End end ->
-                end(trail, Kind.LEAVES, "leaves through the " + end.kind().shown() + " " + end.resource());
+            case Attachment.End end -> filtered(goal.beyond(end), trail);
         };
     }
 
@@ -200,9 +246,7 @@ final class Walker {
         if (to.subnets().isEmpty()) {
             return end(trail, Kind.BLACKHOLE, to.id() + " has no subnet");
         }
-        List<SubnetId> sameZone = to.subnets().stream()
-                .filter(id -> index.subnet(id).map(Subnet::zone).equals(zone))
-                .toList();
+        List<SubnetId> sameZone = subnetsIn(zone, to);
         return worst(sameZone.isEmpty() ? to.subnets() : sameZone, subnet -> enter(subnet, trail));
     }
 
