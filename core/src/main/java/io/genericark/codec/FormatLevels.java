@@ -3,6 +3,7 @@ package io.genericark.codec;
 import io.genericark.core.ClusterState;
 import io.genericark.core.ClusterStore;
 import io.genericark.core.Command;
+import io.genericark.core.FailoverPolicy;
 import io.genericark.core.Phase;
 import io.genericark.core.PlacementPolicies;
 import io.genericark.core.PlacementRules;
@@ -115,6 +116,7 @@ public final class FormatLevels {
             new NewProperty(5, ClusterState.class, "fencing", null),
             new NewProperty(5, ClusterState.class, "policies", PlacementPolicies.NONE),
             new NewProperty(5, PlacementRules.class, "colocations", new TreeMap<>()),
+            new NewProperty(5, FailoverPolicy.class, "rebootAfter", 0),
             new NewProperty(5, ClusterStore.class, "address", null),
             new NewProperty(5, Reconfiguration.class, "store", null));
 

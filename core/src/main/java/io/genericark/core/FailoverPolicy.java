@@ -10,30 +10,43 @@ import java.util.Optional;
  *     {@link Policy#switchback}, the first root of the hierarchy counts
  * @param answerMillis how long a person has to approve a failover; 0 for no limit
  * @param unanswered the answer after that time
+ * @param rebootAfter after how many failed retries the machine reboots, if the hierarchy can run on no other; 0 for never. See {@link Reboots}
  */
 public record FailoverPolicy(
-        Failover failover, long switchbackDelayMillis, long answerMillis, FailoverAnswer unanswered) {
+        Failover failover, long switchbackDelayMillis, long answerMillis, FailoverAnswer unanswered, int rebootAfter) {
+
+    /** That many retries take more than half a day. */
+    public static final int MOST_RETRIES = 100;
+
     public static final FailoverPolicy DEFAULT =
-            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE);
+            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE, 0);
 
     public FailoverPolicy with(Failover next) {
-        return new FailoverPolicy(next, switchbackDelayMillis, answerMillis, unanswered);
+        return new FailoverPolicy(next, switchbackDelayMillis, answerMillis, unanswered, rebootAfter);
     }
 
     public FailoverPolicy withSwitchbackDelayMillis(long next) {
-        return new FailoverPolicy(failover, next, answerMillis, unanswered);
+        return new FailoverPolicy(failover, next, answerMillis, unanswered, rebootAfter);
     }
 
     public FailoverPolicy withAnswerMillis(long next) {
-        return new FailoverPolicy(failover, switchbackDelayMillis, next, unanswered);
+        return new FailoverPolicy(failover, switchbackDelayMillis, next, unanswered, rebootAfter);
     }
 
     public FailoverPolicy with(FailoverAnswer next) {
-        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, next);
+        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, next, rebootAfter);
+    }
+
+    public FailoverPolicy withRebootAfter(int next) {
+        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, unanswered, next);
     }
 
     /** Why an administrator may not set this policy; empty when it is valid. */
     Optional<Message> problem() {
+        if (rebootAfter < 0 || rebootAfter > MOST_RETRIES) {
+            return Optional.of(Message.of(
+                    "the failover policy is out of bounds: a reboot follows at most {} retries", MOST_RETRIES));
+        }
         return isBounded(switchbackDelayMillis) && isBounded(answerMillis)
                 ? Optional.empty()
                 : Optional.of(Message.of(

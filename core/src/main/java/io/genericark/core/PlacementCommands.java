@@ -34,6 +34,13 @@ final class PlacementCommands {
         }
         tx.policies = tx.policies.with(rules.with(c.tag(), c.policy()));
         tx.info(c.tag(), "{} failover policy set", c.tag());
+        if (c.policy().rebootAfter() > 0
+                && Reboots.nodes(tx.before, Hierarchies.of(tx.before, c.tag())).size() > 1) {
+            tx.say(
+                    Severity.WARNING,
+                    c.tag(),
+                    Message.of("reboot-after has no effect while {} can run on several nodes", c.tag()));
+        }
         if (rules.failoverOf(c.tag()).failover() != c.policy().failover()) {
             AutomaticSwitchback.reconfigured(tx, c.tag());
         }

@@ -76,6 +76,7 @@
  * <tr><td>{@link PlacementRules}     <td>What administrators have defined about where hierarchies run.
  * <tr><td>{@link UnprotectedServices}<td>Keeps what a stopped node left running for that node.
  * <tr><td>{@link PlacementRetries}   <td>Retries a hierarchy that has failed on every node.
+ * <tr><td>{@link Reboots}            <td>Says when a reboot is the last step for a hierarchy that can run nowhere else.
  * <tr><td>{@link Hierarchy}          <td>Resources that depend on each other and move as a whole.
  * <tr><td>{@link Hierarchies}        <td>Finds the hierarchies of a cluster, and what a resource needs.
  * <tr><td>{@link DependencyGraph}    <td>Keeps the dependencies with children, parents and hierarchies.

@@ -10,6 +10,8 @@ public enum AlertKind {
     FAILURE,
     LOST_NODE,
     LOST_QUORUM,
+    /** A machine reboots as the last step for a service that can run nowhere else. */
+    REBOOT,
     /** Something that an operator should check before it fails. */
     WARNING,
     /** Something was done because an operator asked for it. */

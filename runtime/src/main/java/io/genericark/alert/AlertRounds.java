@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a node does about alerts, round by round: it derives them from the log, and if it is the one that sends them, puts them into the
@@ -39,7 +41,8 @@ public final class AlertRounds {
     private final SettingsWatch settings;
     private final Outbox outbox;
     private final Incidents incidents = new Incidents();
-    private final QuorumWatch quorum;
+    private final NodeWatch quorum;
+    private final NodeWatch reboot;
     private final AlertQueue ofCluster;
     private final AlertQueue ofNode;
     private final ProgressFile progress;
@@ -48,6 +51,7 @@ public final class AlertRounds {
     private Stage stage = Stage.NEW;
     private long joinedMillis;
     private volatile List<Diagnostic> problems = List.of();
+    private volatile String toldReboot = "";
 
     /** This node and its files. */
     public record Self(String cluster, NodeId node, Path alertsFile, Path secretsDir, Path directory) {}
@@ -81,9 +85,11 @@ public final class AlertRounds {
      * The moment of a round.
      *
      * @param obstacle why this node has no quorum; empty when it has one, or cannot know
+     * @param reboot why this machine is about to reboot; empty when it is not
      * @param now of the boot clock
      */
-    public record Moment(ClusterState state, Standing standing, String obstacle, long wallMillis, long now) {}
+    public record Moment(
+            ClusterState state, Standing standing, String obstacle, String reboot, long wallMillis, long now) {}
 
     public AlertRounds(Self self, PeerNews news, Sending sending) {
         this.self = self;
@@ -91,7 +97,8 @@ public final class AlertRounds {
         this.sending = sending;
         settings = new SettingsWatch(self.alertsFile(), self.secretsDir());
         outbox = new Outbox(self.directory());
-        quorum = new QuorumWatch(self.node().value());
+        quorum = new NodeWatch(NodeWatch.Topic.QUORUM, self.node().value());
+        reboot = new NodeWatch(NodeWatch.Topic.REBOOT, self.node().value());
         ofCluster = new AlertQueue(outbox, Origin.CLUSTER, this::signed);
         ofNode = new AlertQueue(outbox, Origin.NODE, this::signed);
         progress = new ProgressFile(self.directory());
@@ -116,10 +123,16 @@ public final class AlertRounds {
         return problems;
     }
 
+    /** Whether everybody who wants to know has been told of the reboot for this reason. Any thread. */
+    public boolean hasTold(String rebootReason) {
+        return toldReboot.equals(rebootReason);
+    }
+
     public void round(Moment moment) throws IOException {
         settings.look(moment.now());
         if (!isWanted()) {
             news.tell("");
+            toldReboot = moment.reboot();
             problems = settings.problems();
             return;
         }
@@ -128,13 +141,12 @@ public final class AlertRounds {
             written = settings.destinations();
         }
         if (stage == Stage.NEW) {
-            continueFormerRun();
+            continueFormerRun(quorum);
+            continueFormerRun(reboot);
             stage = Stage.ALONE;
         }
         var sender = sending.isRunning() ? Sender.RUNNING : Sender.ENDED;
-        quorum.look(moment.obstacle(), moment.wallMillis(), moment.now());
-        ofNode.round(settings.destinations(), quorum.notices(), name -> 0, 0, moment.now(), sender);
-        quorum.forget(notice -> ofNode.isDone(notice, settings.destinations()));
+        node(moment, sender);
         if (moment.standing() != Standing.JOINING && isLogKnown(moment.state())) {
             cluster(moment, sender);
         }
@@ -144,13 +156,25 @@ public final class AlertRounds {
         }
     }
 
+    private void node(Moment moment, Sender sender) throws IOException {
+        quorum.look(moment.obstacle(), moment.wallMillis(), moment.now());
+        reboot.look(moment.reboot(), moment.wallMillis(), moment.now());
+        var notices = Stream.concat(quorum.notices().stream(), reboot.notices().stream())
+                .toList();
+        ofNode.round(settings.destinations(), notices, name -> 0, 0, moment.now(), sender);
+        Predicate<NoticeId> delivered = notice -> ofNode.isDone(notice, settings.destinations());
+        quorum.forget(delivered);
+        reboot.forget(delivered);
+        toldReboot = reboot.isTold(delivered) ? moment.reboot() : "";
+    }
+
     /** The greetings to others name it. */
     private boolean isLogKnown(ClusterState state) {
         return state.nodes().size() == 1 || !news.log().equals(Datagram.Greeting.NONE);
     }
 
-    /** Before the last restart, this node may have told that it has no quorum. */
-    private void continueFormerRun() throws IOException {
+    /** Before the last restart, this node may have told a beginning without its end. */
+    private void continueFormerRun(NodeWatch watch) throws IOException {
         var letters = new ArrayList<Map.Entry<Letter, Alert>>();
         for (var box : List.of(Box.SENT, Box.WAITING)) {
             for (var letter : outbox.list(box)) {
@@ -160,9 +184,10 @@ public final class AlertRounds {
             }
         }
         letters.stream()
+                .filter(each -> each.getValue().kind() == watch.kind())
                 .max(Comparator.comparing(each -> each.getKey().notice()))
                 .filter(last -> last.getValue().state() == Alert.State.BEGUN)
-                .ifPresent(last -> quorum.resume(last.getKey().notice(), last.getValue()));
+                .ifPresent(last -> watch.resume(last.getKey().notice(), last.getValue()));
     }
 
     private void cluster(Moment moment, Sender sender) throws IOException {

@@ -3,54 +3,98 @@ package io.genericark.alert;
 import io.genericark.core.Diagnostic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Notices when this node has no quorum, which no other node can tell. No I/O and no clock; for one thread. */
-final class QuorumWatch {
-    private static final String ABOUT = "quorum";
-
+/** Notices the beginning and the end of something that only this node can tell. No I/O and no clock; for one thread. */
+final class NodeWatch {
+    private final Topic topic;
     private final String node;
     private final List<Notice> notices = new ArrayList<>();
-    private @Nullable Notice lost;
+    private @Nullable Notice begun;
+    private boolean isFromFormerRun;
 
-    QuorumWatch(String node) {
-        this.node = node;
-    }
+    /** What is watched. */
+    enum Topic {
+        QUORUM(AlertKind.LOST_QUORUM, Incidents.SHORT_MILLIS),
+        REBOOT(AlertKind.REBOOT, 0);
 
-    /** Continues after a restart: this was the last alert, and it has no end yet. */
-    void resume(NoticeId id, Alert begun) {
-        lost = Notice.beginning(id, begun, Long.MIN_VALUE);
-    }
+        private final AlertKind kind;
+        private final long delayMillis;
 
-    /** @param obstacle why there is no quorum; empty while there is one */
-    void look(String obstacle, long wallMillis, long now) {
-        if (lost == null && !obstacle.isEmpty()) {
-            var id = NoticeId.of(wallMillis, "begin " + ABOUT);
-            var text = Diagnostic.error(node + " has no quorum", obstacle, "ark quorum status");
-            var alert = Alert.begun(id(id), AlertKind.LOST_QUORUM, node, text, wallMillis);
-            lost = Notice.beginning(id, alert, now + Incidents.SHORT_MILLIS);
-            notices.add(lost);
-        } else if (lost != null && obstacle.isEmpty()) {
-            if (lost.dueMillis() > now) {
-                notices.remove(lost);
-            } else {
-                notices.add(end(lost, wallMillis, now));
-            }
-            lost = null;
+        Topic(AlertKind kind, long delayMillis) {
+            this.kind = kind;
+            this.delayMillis = delayMillis;
         }
     }
 
-    private Notice end(Notice begun, long wallMillis, long now) {
-        var since = begun.alert().atMillis();
-        var text =
-                Diagnostic.error(node + " has quorum again after " + Span.text(since, wallMillis), "", "ark history");
+    NodeWatch(Topic topic, String node) {
+        this.topic = topic;
+        this.node = node;
+    }
+
+    AlertKind kind() {
+        return topic.kind;
+    }
+
+    /** Continues after a restart: this was the last alert, and it has no end yet. */
+    void resume(NoticeId id, Alert alert) {
+        begun = Notice.beginning(id, alert, Long.MIN_VALUE);
+        isFromFormerRun = true;
+    }
+
+    /** @param why why it is so; empty while it is not */
+    void look(String why, long wallMillis, long now) {
+        if (begun == null && !why.isEmpty()) {
+            var id = NoticeId.of(wallMillis, "begin " + about());
+            var alert = Alert.begun(id(id), topic.kind, node, beginning(why), wallMillis);
+            begun = Notice.beginning(id, alert, now + topic.delayMillis);
+            isFromFormerRun = false;
+            notices.add(begun);
+        } else if (begun != null && why.isEmpty()) {
+            if (begun.dueMillis() > now) {
+                notices.remove(begun);
+            } else {
+                notices.add(end(begun, wallMillis, now));
+            }
+            begun = null;
+        }
+    }
+
+    private Diagnostic beginning(String why) {
+        return switch (topic) {
+            case QUORUM -> Diagnostic.error(node + " has no quorum", why, "ark quorum status");
+            case REBOOT -> Diagnostic.error(node + " reboots", why, "ark history");
+        };
+    }
+
+    private Notice end(Notice beginning, long wallMillis, long now) {
+        var since = beginning.alert().atMillis();
+        var span = Span.text(since, wallMillis);
+        var what = switch (topic) {
+            case QUORUM -> node + " has quorum again after " + span;
+            case REBOOT ->
+                isFromFormerRun
+                        ? node + " is back, " + span + " after it announced a reboot"
+                        : node + " does not reboot after all";
+        };
         return new Notice(
-                NoticeId.of(Math.max(wallMillis, since + 1), "end " + ABOUT),
-                Alert.ended(begun.alert().id(), AlertKind.LOST_QUORUM, node, text, since, wallMillis),
-                begun.id(),
+                NoticeId.of(Math.max(wallMillis, since + 1), "end " + about()),
+                Alert.ended(
+                        beginning.alert().id(),
+                        topic.kind,
+                        node,
+                        Diagnostic.error(what, "", "ark history"),
+                        since,
+                        wallMillis),
+                beginning.id(),
                 Notice.For.ALL,
                 now);
+    }
+
+    private String about() {
+        return topic.name().toLowerCase(Locale.ROOT);
     }
 
     private String id(NoticeId id) {
@@ -61,7 +105,12 @@ final class QuorumWatch {
         return List.copyOf(notices);
     }
 
+    /** Whether it has begun, and all destinations know. */
+    boolean isTold(Predicate<NoticeId> delivered) {
+        return begun != null && delivered.test(begun.id());
+    }
+
     void forget(Predicate<NoticeId> delivered) {
-        notices.removeIf(notice -> !notice.equals(lost) && delivered.test(notice.id()));
+        notices.removeIf(notice -> !notice.equals(begun) && delivered.test(notice.id()));
     }
 }

@@ -15,7 +15,7 @@
  * <tr><td>{@link io.genericark.alert.Incidents}          <td>Derives notices from the log.
  * <tr><td>{@link io.genericark.alert.ServiceAlerts}      <td>Writes operations of services as alerts.
  * <tr><td>{@link io.genericark.alert.Condition}          <td>What is wrong as long as the state says so.
- * <tr><td>{@link io.genericark.alert.QuorumWatch}        <td>Notices that this node has no quorum.
+ * <tr><td>{@link io.genericark.alert.NodeWatch}          <td>Notices that this node has no quorum, or is about to reboot.
  * <tr><td>{@link io.genericark.alert.Notice}             <td>An alert that may be due.
  * <tr><td>{@link io.genericark.alert.NoticeId}           <td>Its name, the same on every node.
  * <tr><td>{@link io.genericark.alert.Span}               <td>A length of time in words.

@@ -46,7 +46,12 @@ public record ArkConfig(
             Path runDir,
             Path adminSocket,
             Optional<String> adminGroup,
-            Optional<String> readGroup) {}
+            Optional<String> readGroup,
+            List<String> rebootCommand) {
+        public Node {
+            rebootCommand = List.copyOf(rebootCommand);
+        }
+    }
 
     /** One node of the cluster: where its consensus listens, and its end of each communication path. */
     public record Member(NodeId name, NodeRole role, HostPort address, List<InetSocketAddress> paths) {

@@ -147,7 +147,22 @@ public final class ConfigFile {
                 values.file("ark.node.run-dir"),
                 values.file("ark.node.admin-socket"),
                 values.optionalText("ark.node.admin-group"),
-                values.optionalText("ark.node.read-group"));
+                values.optionalText("ark.node.read-group"),
+                command(values, "ark.node.reboot-command"));
+    }
+
+    private static List<String> command(Values values, String path) {
+        long before = values.findings().errors();
+        List<String> command = values.texts(path);
+        if (command.isEmpty() && values.findings().errors() == before) {
+            values.findings()
+                    .error(
+                            values.where(path),
+                            path + " is empty",
+                            "it names a program and its arguments",
+                            "write [systemctl, reboot], or remove this line");
+        }
+        return command;
     }
 
     private static List<Entry> nodes(Values values, NodeId self) {

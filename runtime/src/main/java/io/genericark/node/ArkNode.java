@@ -230,7 +230,7 @@ public final class ArkNode implements AutoCloseable {
                 new NodeFencing(keeper, hands.kitHosts(), log),
                 clocks::bootNanos);
         open(new RoundTimer("fencing checks", fencing::round, settings.preflightInterval()));
-        open(new NodeAlerts(settings, keeper, problems, paths, clocks, loop::view));
+        openAlertsAndReboots(problems, paths, loop);
         var metrics = open(new NodeMetrics(settings, keeper::state, () -> report(running), paths::statistics, clocks));
         keeper.onCommand(metrics::applied);
         problems.ask(metrics::problems);
@@ -258,6 +258,23 @@ public final class ArkNode implements AutoCloseable {
                         new NodeHistory(settings.self(), history),
                         new NodeLogs(settings, keeper, log, delays))));
         LOG.info("{} of cluster {} started, incarnation {}", settings.self(), settings.cluster(), incarnation);
+    }
+
+    /** A reboot waits for its alert. Without a lease, this node's state may be outdated. */
+    private void openAlertsAndReboots(NodeProblems problems, HeartbeatPaths paths, NodeLoop loop) {
+        var reboots = new RebootEscalation(
+                settings.self(),
+                new RebootCommand(settings.rebootCommand(), directory, settings.runDir()),
+                clocks::bootNanos);
+        var alerts = open(new NodeAlerts(settings, keeper, problems, paths, clocks, loop::view, reboots::reason));
+        problems.ask(reboots::problems);
+        RoundTimer.Round round = () -> {
+            var view = loop.view();
+            if (view.isCurrent() && view.lease().runs(clocks.bootNanos())) {
+                reboots.round(view.cluster(), alerts::hasTold);
+            }
+        };
+        open(new RoundTimer("reboots", round, RebootEscalation.INTERVAL));
     }
 
     private NodeHands hands(KitReporter news, GuardNotices notices) throws IOException {

@@ -46,6 +46,7 @@ public final class ConfiguredNode {
                 config.quorumLossAction() == ArkConfig.QuorumLossAction.OSU ? QuorumLoss.REMOVE : QuorumLoss.RELEASE,
                 config.node().stateDir(),
                 config.node().runDir(),
+                config.node().rebootCommand(),
                 new AdminAccess(
                         config.node().adminSocket(),
                         config.node().adminGroup(),

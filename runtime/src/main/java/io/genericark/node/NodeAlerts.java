@@ -31,6 +31,7 @@ final class NodeAlerts implements AutoCloseable {
     private final ReplicatedState keeper;
     private final Ports.Clocks clocks;
     private final Supplier<NodeView> view;
+    private final Supplier<String> reboot;
     private final AlertRounds rounds;
     private final AtomicInteger waiting = new AtomicInteger();
     private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
@@ -43,7 +44,9 @@ final class NodeAlerts implements AutoCloseable {
             NodeProblems problems,
             HeartbeatPaths paths,
             Ports.Clocks clocks,
-            Supplier<NodeView> view) {
+            Supplier<NodeView> view,
+            Supplier<String> reboot) {
+        this.reboot = reboot;
         this.self = settings.self();
         this.keeper = keeper;
         this.clocks = clocks;
@@ -69,8 +72,13 @@ final class NodeAlerts implements AutoCloseable {
     }
 
     private void round() {
-        guarded(() -> rounds.round(
-                new AlertRounds.Moment(keeper.state(), standing(), obstacle(), clocks.wallMillis(), now())));
+        guarded(() -> rounds.round(new AlertRounds.Moment(
+                keeper.state(), standing(), obstacle(), reboot.get(), clocks.wallMillis(), now())));
+    }
+
+    /** See {@link AlertRounds#hasTold}. */
+    boolean hasTold(String rebootReason) {
+        return rounds.hasTold(rebootReason);
     }
 
     private long now() {

@@ -54,6 +54,7 @@ public record NodeSettings(
         QuorumLoss quorumLoss,
         Path stateDir,
         Path runDir,
+        List<String> rebootCommand,
         AdminAccess adminAccess,
         Path scriptsDir,
         PluginDirectories pluginsDir,

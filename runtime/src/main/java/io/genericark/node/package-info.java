@@ -9,7 +9,7 @@
  * {@code StoreMaker} and {@code StoreChanger} give a running cluster another one.
  *
  * <p>{@link io.genericark.node.AgentMain} is the process. {@code ServiceNotices} tells systemd how the node is, {@code GracefulStop} ends it,
- * and {@code RebootTurn} lets machines reboot one after the other.
+ * and {@code RebootTurn} lets machines reboot one after the other. {@code RebootEscalation} reboots this one for a service that cannot be restarted.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.node;

@@ -106,6 +106,35 @@ class AlertRoundsTest {
     }
 
     @Test
+    void aRebootIsToldAtOnceAndItsEndAfterTheRestart() throws IOException {
+        nodes.hanging.add("mail");
+        nodes.reboots.put(C, "web cannot be restarted");
+        nodes.rounds(3);
+        assertThat(nodes.hasTold(C, "web cannot be restarted")).isFalse();
+        nodes.hanging.clear();
+        nodes.rounds(2);
+        assertThat(nodes.hasTold(C, "web cannot be restarted")).isTrue();
+        assertThat(nodes.received).hasSize(2).contains("mail from c: ERROR: c reboots: web cannot be restarted");
+
+        nodes.reboots.clear();
+        nodes.start(C);
+        nodes.rounds(3);
+
+        assertThat(nodes.received).hasSize(4).contains("mail from c: OK: c is back, 5.0 s after it announced a reboot");
+    }
+
+    @Test
+    void aRebootThatIsCalledOffIsTold() throws IOException {
+        nodes.reboots.put(C, "web cannot be restarted");
+        nodes.rounds(2);
+        nodes.reboots.clear();
+        nodes.rounds(2);
+
+        assertThat(nodes.received).hasSize(4).contains("mail from c: OK: c does not reboot after all");
+        assertThat(nodes.hasTold(C, "web cannot be restarted")).isFalse();
+    }
+
+    @Test
     void anInvalidFileIsAWarningAndTheLastValidOneStaysInUse() throws IOException {
         nodes.configure("destinations = [\n  { type = mial, to = x }\n]");
         nodes.rounds(6);

@@ -33,6 +33,9 @@ final class AlertingNodes {
     /** Why a node has no quorum. */
     final Map<NodeId, String> obstacles = new TreeMap<>();
 
+    /** Why a node is about to reboot. */
+    final Map<NodeId, String> reboots = new TreeMap<>();
+
     private final Path directory;
     private final Map<NodeId, Node> running = new TreeMap<>();
     private final Map<NodeId, String> told = new TreeMap<>();
@@ -75,6 +78,7 @@ final class AlertingNodes {
                     log.state(),
                     obstacle.isEmpty() ? Standing.WITH_QUORUM : Standing.JOINED,
                     obstacle,
+                    reboots.getOrDefault(id, ""),
                     log.now,
                     log.now));
         }
@@ -146,6 +150,10 @@ final class AlertingNodes {
         return Objects.requireNonNull(running.get(id)).rounds.problems().stream()
                 .map(Diagnostic::sentence)
                 .toList();
+    }
+
+    boolean hasTold(NodeId id, String rebootReason) {
+        return Objects.requireNonNull(running.get(id)).rounds.hasTold(rebootReason);
     }
 
     void configure(String text) throws IOException {

@@ -15,7 +15,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Failover policies as they are written: {@code failover=site}. They are typed like all other policies of a resource. Pure. */
 final class FailoverWords {
     static final String KNOWN = "failover=automatic|site|ask|notify failover-timeout=off|10m"
-            + " failover-default=approve|reject switchback-delay=off|10m";
+            + " failover-default=approve|reject switchback-delay=off|10m reboot-after=off|3";
 
     private static final String OFF = "off";
     private static final Set<String> NAMES = of(FailoverPolicy.DEFAULT).keySet();
@@ -46,6 +46,7 @@ final class FailoverWords {
             case "failover-timeout" -> policy.withAnswerMillis(millis(value));
             case "failover-default" -> policy.with(FailoverAnswer.valueOf(value.toUpperCase(Locale.ROOT)));
             case "switchback-delay" -> policy.withSwitchbackDelayMillis(millis(value));
+            case "reboot-after" -> policy.withRebootAfter(value.equals(OFF) ? 0 : retries(value));
             default -> throw new IllegalArgumentException(name);
         };
     }
@@ -54,9 +55,18 @@ final class FailoverWords {
         var wanted = switch (name) {
             case "failover" -> "automatic, site, ask or notify";
             case "failover-default" -> "approve or reject";
+            case "reboot-after" -> "off or a number of restarts from 1 to " + FailoverPolicy.MOST_RETRIES;
             default -> "off or a duration up to " + Policy.LONGEST_MILLIS / 86_400_000 + "d, such as 10m";
         };
         return "policy " + name + " must be " + wanted + ", not " + value;
+    }
+
+    private static int retries(String text) {
+        var retries = Integer.parseInt(text);
+        if (retries < 1 || retries > FailoverPolicy.MOST_RETRIES) {
+            throw new IllegalArgumentException(text);
+        }
+        return retries;
     }
 
     private static long millis(String text) {
@@ -78,6 +88,7 @@ final class FailoverWords {
         words.put("failover-timeout", text(policy.answerMillis()));
         words.put("failover-default", policy.unanswered().name().toLowerCase(Locale.ROOT));
         words.put("switchback-delay", text(policy.switchbackDelayMillis()));
+        words.put("reboot-after", policy.rebootAfter() == 0 ? OFF : Integer.toString(policy.rebootAfter()));
         return words;
     }
 }

@@ -108,7 +108,8 @@ public final class RandomClusters {
                                 all[rules.nextInt(all.length)],
                                 1_000L * rules.nextInt(3),
                                 1_000L * rules.nextInt(3),
-                                rules.nextBoolean() ? FailoverAnswer.APPROVE : FailoverAnswer.REJECT)));
+                                rules.nextBoolean() ? FailoverAnswer.APPROVE : FailoverAnswer.REJECT,
+                                rules.nextInt(2))));
             }
         }
     }
