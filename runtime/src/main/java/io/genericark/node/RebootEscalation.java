@@ -40,6 +40,7 @@ final class RebootEscalation {
     private final Machine machine;
     private final LongSupplier bootNanos;
     private final Map<Tag, Long> inServiceSince = new HashMap<>();
+    private final SortedSet<Tag> failedAgain = new TreeSet<>();
     private @Nullable SortedSet<Tag> rebootedFor;
     private volatile Stage stage = new Stage.Idle();
     private volatile List<Diagnostic> problems = List.of();
@@ -93,11 +94,12 @@ final class RebootEscalation {
         try {
             var spent = forgetOldReboots(state);
             var due = Reboots.due(state, self);
-            due.keySet().removeAll(spent);
             var failing = Reboots.failing(state, self);
+            due.keySet().stream().filter(spent::contains).forEach(failedAgain::add);
+            failedAgain.retainAll(failing);
+            due.keySet().removeAll(spent);
             stage = next(due, failing, spent, isTold);
-            failing.retainAll(spent);
-            problems = problems(failing);
+            problems = findProblems();
         } catch (IOException e) {
             problems = List.of(Diagnostic.error(
                     "the policy reboot-after does not work",
@@ -173,10 +175,10 @@ final class RebootEscalation {
         inServiceSince.clear();
     }
 
-    private List<Diagnostic> problems(Set<Tag> failingAgain) {
+    private List<Diagnostic> findProblems() {
         return switch (stage) {
             case Stage.Idle _ ->
-                failingAgain.stream()
+                failedAgain.stream()
                         .map(tag -> Diagnostic.warning(
                                 tag + " is not in service after a reboot",
                                 "this machine does not reboot a second time for it",
@@ -184,15 +186,15 @@ final class RebootEscalation {
                         .toList();
             case Stage.Announced announced ->
                 List.of(Diagnostic.error(
-                        self + " is about to reboot",
+                        "a reboot is pending",
                         announced.why(),
                         "to prevent it: ark resource set " + announced.tag() + " --policy reboot-after=off"));
             case Stage.Requested requested ->
                 List.of(Diagnostic.error(
-                        self + " is rebooting", requested.why(), "wait; if it does not go down, reset the machine"));
+                        "a reboot has begun", requested.why(), "wait; if it does not go down, reset the machine"));
             case Stage.Failed failed ->
                 List.of(Diagnostic.error(
-                        self + " cannot reboot for " + failed.tag(),
+                        "the reboot for " + failed.tag() + " has failed",
                         failed.error(),
                         "reboot it yourself, and check ark.node.reboot-command"));
         };

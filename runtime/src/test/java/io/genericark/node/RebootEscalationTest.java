@@ -112,7 +112,7 @@ class RebootEscalationTest {
         failThreeTimes();
         rounds(5);
         assertThat(machine.reboots).isZero();
-        assertThat(problems()).contains("node-a is about to reboot", "ark resource set web --policy reboot-after=off");
+        assertThat(problems()).contains("a reboot is pending", "ark resource set web --policy reboot-after=off");
 
         nanos += RebootEscalation.ALERT_WAIT.toNanos();
         rounds(1);
@@ -160,6 +160,8 @@ class RebootEscalationTest {
         failThreeTimes();
         rounds(2);
         boot();
+        rounds(1);
+        assertThat(problems()).as("while it starts").isEmpty();
         fail();
         rounds(5);
         assertThat(machine.reboots).isOne();
@@ -189,7 +191,7 @@ class RebootEscalationTest {
         rounds(5);
 
         assertThat(machine.reboots).isZero();
-        assertThat(problems()).contains("node-a cannot reboot for web", "no space left");
+        assertThat(problems()).contains("the reboot for web has failed", "no space left");
     }
 
     @Test

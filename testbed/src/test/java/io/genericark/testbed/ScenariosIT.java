@@ -39,6 +39,17 @@ class ScenariosIT {
         assertPasses(name, "cross-region.md");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"on-premises", "peered-regions", "one-server"})
+    void theDemoGivesEveryCommandOfThePageThatIsForARunningCluster(String name) throws IOException {
+        var told = assertPasses(name, name + ".md");
+
+        assertThat(Files.readAllLines(root().resolve("docs/scenarios/" + name + ".md")))
+                .filteredOn(line -> line.startsWith("ark ") && !line.startsWith("ark init "))
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(told).anyMatch(line -> line.endsWith(command)));
+    }
+
     @Test
     void withTwoNodesAndAStoreTheOtherNodeTakesOverWhenTheOwnerDies() {
         assertPasses(Scenarios.named("kill-owner").orElseThrow(), NODES.subList(0, 2));
@@ -49,14 +60,15 @@ class ScenariosIT {
         assertPasses(Scenarios.named("kill-idle").orElseThrow(), NODES.subList(0, 2));
     }
 
-    private static void assertPasses(String name, String page) throws IOException {
+    private static List<String> assertPasses(String name, String page) throws IOException {
         var scenario = Scenarios.named(name).orElseThrow();
         assertThat(Files.readString(root().resolve("docs/scenarios/" + page)))
                 .contains("```\n" + String.join("\n", scenario.way().commands()) + "\n```");
-        assertPasses(scenario, NODES);
+        return assertPasses(scenario, NODES);
     }
 
-    private static void assertPasses(Scenario scenario, List<NodeId> nodes) {
+    /** Returns the lines of its timeline. */
+    private static List<String> assertPasses(Scenario scenario, List<NodeId> nodes) {
         var told = new CopyOnWriteArrayList<String>();
         var verdict = new Rehearsal(
                         scenario,
@@ -66,6 +78,7 @@ class ScenariosIT {
                 .run();
 
         assertThat(verdict.line()).as(() -> String.join("\n", told)).startsWith("PASS " + scenario.name() + " ");
+        return told;
     }
 
     private static Path root() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated AWS around the nodes, its faults and its log. What is in it is made when first asked for: one VPC with all nodes and,
- * on demand, a load balancer; or three regions with some of the nodes in each. Thread-safe.
+ * on demand, a load balancer; or one of the networks of the other scenarios. Thread-safe.
  */
 public final class AwsPlace implements AutoCloseable {
     public static final String VIP = "10.99.0.10";
@@ -28,6 +28,8 @@ public final class AwsPlace implements AutoCloseable {
     private @Nullable OneVpc vpc;
     private @Nullable Balancer balancer;
     private @Nullable PeeredRegions regions;
+    private @Nullable HybridNetwork hybrid;
+    private @Nullable PeeredVpcs peeredVpcs;
 
     /** Starts it, on any free ports. */
     public AwsPlace(List<NodeId> nodes) {
@@ -37,6 +39,10 @@ public final class AwsPlace implements AutoCloseable {
     AwsPlace(List<NodeId> nodes, FreePorts ports) {
         this.nodes = List.copyOf(nodes);
         nodes.forEach(node -> probePorts.put(node, ports.next()));
+    }
+
+    List<NodeId> nodes() {
+        return nodes;
     }
 
     /** All nodes in one VPC. */
@@ -73,6 +79,22 @@ public final class AwsPlace implements AutoCloseable {
             regions = there;
         }
         return there;
+    }
+
+    /** The nodes behind a transit gateway, with clients on premises. */
+    public synchronized HybridNetwork hybrid() {
+        if (hybrid == null) {
+            hybrid = new HybridNetwork(world, nodes).complete();
+        }
+        return hybrid;
+    }
+
+    /** The nodes in two regions whose VPCs are peered. */
+    synchronized PeeredVpcs peeredVpcs() {
+        if (peeredVpcs == null) {
+            peeredVpcs = new PeeredVpcs(world, nodes).complete();
+        }
+        return peeredVpcs;
     }
 
     public URI endpoint() {

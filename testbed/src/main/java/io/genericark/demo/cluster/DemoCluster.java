@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,7 +71,7 @@ public final class DemoCluster implements AutoCloseable {
         client = open(new ServiceClient(way.asked(aws), way.from(aws), way.tries(aws), servicePorts, timeline));
         watch = open(new OwnerWatch(servicePorts, timeline));
         var key = NodeFiles.writeKey(directory);
-        var settings = hasStore ? NodeFiles.makeStore(directory) : "";
+        var settings = hasStore ? NodeFiles.makeStore(directory) : way.settings();
         for (var node : nodes) {
             var files = NodeFiles.of(directory, node);
             files.write(node, nodes, network, installation, key, settings);
@@ -315,6 +316,23 @@ public final class DemoCluster implements AutoCloseable {
     /** Gives a command of {@code ark} at a node until the cluster's state has its effect. Blocks. */
     public void order(NodeId through, String line) {
         orders.give(through, line);
+    }
+
+    /** Gives a command of {@code ark} at a node once, and shows what it prints. Blocks. */
+    public Said ask(NodeId through, String line) {
+        timeline.tell("demo", line);
+        var said = orders.ask(through, line);
+        said.text().lines().forEach(printed -> timeline.tell(through.value(), printed));
+        return said;
+    }
+
+    public NodeFiles files(NodeId node) {
+        return process(node).files();
+    }
+
+    /** At which the service of a node listens. */
+    public int servicePort(NodeId node) {
+        return Objects.requireNonNull(servicePorts.get(node));
     }
 
     /** Heartbeats and consensus of this node reach nobody, and nobody's reach it. */

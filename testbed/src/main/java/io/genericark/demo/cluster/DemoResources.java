@@ -14,7 +14,7 @@ public final class DemoResources {
     /** Stands in the command line of the service and of nothing else. */
     static final String SERVER = "server.py";
 
-    private static final String SERVICE_KIT = "http-echo";
+    static final String SERVICE_KIT = "http-echo";
 
     /** Checked every second, and with time enough for a busy machine. */
     private static final String POLICIES =

@@ -1,5 +1,6 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.awssim.world.PacketResult;
 import io.genericark.awssim.world.ResourceId.InstanceId;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.core.NodeId;
@@ -14,6 +15,11 @@ record Instances(Map<NodeId, SimInstance> byNode) {
 
     SimInstance of(NodeId node) {
         return Optional.ofNullable(byNode.get(node)).orElseThrow();
+    }
+
+    /** The node that has taken a packet; empty when none has. */
+    Optional<NodeId> nodeAt(PacketResult result) {
+        return result instanceof PacketResult.Delivered delivered ? nodeOn(delivered.instance()) : Optional.empty();
     }
 
     /** The node on this instance; empty when there is none. */

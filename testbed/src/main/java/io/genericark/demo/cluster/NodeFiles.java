@@ -30,6 +30,16 @@ public record NodeFiles(Path directory) {
         return directory.resolve("node.log");
     }
 
+    /** Exists once the node has asked for a reboot. Nothing in the demo reboots this machine. */
+    public Path rebootRequest() {
+        return directory.resolve("reboot-requested");
+    }
+
+    /** Says who gets alerts; there is none unless a scenario writes it. */
+    public Path alertsFile() {
+        return directory.resolve("alerts.conf");
+    }
+
     /** Makes a key for a cluster. */
     static Path writeKey(Path demoDirectory) throws IOException {
         var bytes = new byte[KEY_BYTES];
@@ -67,6 +77,7 @@ public record NodeFiles(Path directory) {
                     state-dir = %s
                     run-dir = %s
                     admin-socket = %s
+                    reboot-command = [touch, %s]
                   }
                   nodes = [
                 %s
@@ -80,6 +91,7 @@ public record NodeFiles(Path directory) {
                         quoted(directory.resolve("state")),
                         quoted(directory.resolve("run")),
                         quoted(adminSocket()),
+                        quoted(rebootRequest()),
                         members,
                         quoted(installation.scripts()),
                         quoted(installation.plugins()),

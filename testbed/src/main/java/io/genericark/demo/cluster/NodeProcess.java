@@ -86,7 +86,7 @@ final class NodeProcess {
         }
         var killed = MarkedProcesses.killAll(mark, DEATH);
         if (process != null) {
-            process.destroyForcibly();
+            process.destroyForcibly().onExit().join();
         }
         if (!killed.complete()) {
             throw new IllegalStateException("processes " + killed.left() + " of " + node + " do not die");

@@ -5,7 +5,6 @@ import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.ElasticIp;
 import io.genericark.awssim.world.HostedZone;
 import io.genericark.awssim.world.Instance;
-import io.genericark.awssim.world.PacketResult;
 import io.genericark.awssim.world.RecordChange;
 import io.genericark.awssim.world.RecordSet;
 import io.genericark.awssim.world.Region;
@@ -101,9 +100,7 @@ public final class OneVpc {
 
     /** Whose instance gets a packet from the client subnet to this address now; empty when nobody's. */
     Optional<NodeId> packetGoesTo(String address) {
-        return clients.packet(address) instanceof PacketResult.Delivered delivered
-                ? instances.nodeOn(delivered.instance())
-                : Optional.empty();
+        return instances.nodeAt(clients.packet(address));
     }
 
     /** The public address that clients of the internet ask. */

@@ -61,15 +61,21 @@ final class Orders {
         return admin.look(node).filter(seen -> effect.test(seen.state())).isPresent();
     }
 
-    private int say(NodeId through, String line) {
+    /** Gives one once. Blocks until it has ended. */
+    Said ask(NodeId through, String line) {
         var said = new StringWriter();
         var writer = new PrintWriter(said, true);
         var console = Console.plain(writer, writer, Time.SYSTEM);
         var code = new LineRunner(
                         console, Map.of("ARK_SOCKET", sockets.apply(through).toString()))
                 .run(line);
-        var complaint =
-                code == 0 ? "" : "exit code " + code + ": " + said.toString().strip();
+        return new Said(code, said.toString().strip());
+    }
+
+    private int say(NodeId through, String line) {
+        var said = ask(through, line);
+        var code = said.code();
+        var complaint = code == 0 ? "" : "exit code " + code + ": " + said.text();
         if (!complaint.equals(lastComplaint)) {
             lastComplaint = complaint;
             if (!complaint.isEmpty()) {

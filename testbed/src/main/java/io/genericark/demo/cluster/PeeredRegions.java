@@ -148,7 +148,7 @@ public final class PeeredRegions {
     public Optional<NodeId> reachedFrom(String region) {
         return switch (packetFrom(region)) {
             case PacketResult.Delivered delivered -> instances.nodeOn(delivered.instance());
-            case PacketResult.LeavesVpc away -> Optional.empty();
+            case PacketResult.LeavesVpc _, PacketResult.AtResolver _ -> Optional.empty();
             case PacketResult.Dropped dropped -> {
                 if (dropped.cause() == PacketResult.Cause.LOOP) {
                     loops.incrementAndGet();

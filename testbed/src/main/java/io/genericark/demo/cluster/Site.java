@@ -66,14 +66,18 @@ record Site(
         return region.name();
     }
 
-    /** A new instance for a node, whose interface is tagged with its name and takes packets to other addresses than its own. */
+    /** A new instance for a node. */
     SimInstance instance(NodeId node) {
-        var instance = nodes.instance(node.value()).sourceDestCheck(SourceDestCheck.OFF);
-        region.world().change(name(), r -> {
-            r.tag(instance.eniId().value(), Map.of(NODE_TAG, node.value()));
-            return node;
+        return prepare(node, nodes.instance(node.value()));
+    }
+
+    /** Tags the interface of an instance with the name of its node, and lets it take packets to other addresses than its own. */
+    static SimInstance prepare(NodeId node, SimInstance instance) {
+        var eni = instance.sourceDestCheck(SourceDestCheck.OFF).eniId();
+        return instance.region().world().change(instance.region().name(), r -> {
+            r.tag(eni.value(), Map.of(NODE_TAG, node.value()));
+            return instance;
         });
-        return instance;
     }
 
     /** Leads the addresses of another site to it, by this peering. */

@@ -73,6 +73,37 @@ public enum Way {
         }
     },
 
+    /** A transit gateway leads a virtual IP to the owner, for clients on premises and in another VPC. */
+    ON_PREMISES(
+            "cross-region-tgw",
+            List.of("ReplaceRoute", "ReplaceTransitGatewayRoute"),
+            "ark resource create vip --kit cross-region-tgw --param vip=" + AwsPlace.VIP
+                    + " --param ports=8080 --param clients="
+                    + String.join(",", HybridNetwork.DATA_CENTER, HybridNetwork.BRANCH, HybridNetwork.OTHER_VPC),
+            "ark resource depend web vip",
+            "ark restore web") {
+
+        @Override
+        SimInstance instance(AwsPlace aws, NodeId node) {
+            return aws.hybrid().instance(node);
+        }
+
+        @Override
+        String asked(AwsPlace aws) {
+            return AwsPlace.VIP;
+        }
+
+        @Override
+        Supplier<Optional<NodeId>> from(AwsPlace aws) {
+            return () -> aws.hybrid().reachedFrom(HybridNetwork.DATA_CENTER);
+        }
+
+        @Override
+        public List<String> astray(AwsPlace aws, NodeId owner) {
+            return aws.hybrid().astray(owner);
+        }
+    },
+
     /** An Elastic IP is associated with the owner. */
     ELASTIC_IP(
             "elastic-ip",
@@ -130,12 +161,63 @@ public enum Way {
 
         @Override
         List<String> inTheDemo(AwsPlace aws, Path directory) throws IOException {
-            // nobody shall wait for long
-            var file = directory.resolve("route53.conf");
-            Files.writeString(file, "ROUTE53_TTL=2\n");
-            var lines = new ArrayList<>(commands());
-            lines.add(lines.size() - 1, "ark resource set name tunables=" + file);
-            return lines;
+            return withShortTtl(directory);
+        }
+    },
+
+    /** The same between two regions, for clients in both and on premises. */
+    PEERED_REGIONS(ROUTE53.kit, ROUTE53.writes, ROUTE53.commands.toArray(String[]::new)) {
+
+        @Override
+        SimInstance instance(AwsPlace aws, NodeId node) {
+            return aws.peeredVpcs().instance(node);
+        }
+
+        @Override
+        String asked(AwsPlace aws) {
+            return OneVpc.NAME;
+        }
+
+        @Override
+        Supplier<Optional<NodeId>> from(AwsPlace aws) {
+            var vpcs = aws.peeredVpcs();
+            var resolver = new NameResolver(vpcs::lookUpFromDataCenter, System::nanoTime);
+            return () -> resolver.address(OneVpc.NAME).flatMap(vpcs::reachedFromDataCenter);
+        }
+
+        @Override
+        public List<String> astray(AwsPlace aws, NodeId owner) {
+            return aws.peeredVpcs().astray(owner);
+        }
+
+        @Override
+        List<String> inTheDemo(AwsPlace aws, Path directory) throws IOException {
+            return withShortTtl(directory);
+        }
+    },
+
+    /** Clients use the own address of the only machine. */
+    OWN_ADDRESS(
+            DemoResources.SERVICE_KIT, List.of(), "ark resource set web --policy reboot-after=2", "ark restore web") {
+
+        @Override
+        String settings() {
+            return "ark.timing.profile = wan\n";
+        }
+
+        @Override
+        String asked(AwsPlace aws) {
+            return aws.vpc().instance(aws.nodes().getFirst()).privateIp();
+        }
+
+        @Override
+        Supplier<Optional<NodeId>> from(AwsPlace aws) {
+            return () -> aws.vpc().packetGoesTo(asked(aws));
+        }
+
+        @Override
+        public List<String> astray(AwsPlace aws, NodeId owner) {
+            return from(aws).get().equals(Optional.of(owner)) ? List.of() : List.of(asked(aws));
         }
     },
 
@@ -233,6 +315,20 @@ public enum Way {
      */
     List<String> inTheDemo(AwsPlace aws, Path directory) throws IOException {
         return commands;
+    }
+
+    /** The commands of a name, with a TTL that keeps nobody waiting for long. */
+    final List<String> withShortTtl(Path directory) throws IOException {
+        var file = directory.resolve("route53.conf");
+        Files.writeString(file, "ROUTE53_TTL=2\n");
+        var lines = new ArrayList<>(commands);
+        lines.add(lines.size() - 1, "ark resource set name tunables=" + file);
+        return lines;
+    }
+
+    /** Further lines for the configuration of each node. */
+    String settings() {
+        return "";
     }
 
     /** How often a client tries at once, since another try may lead elsewhere. */

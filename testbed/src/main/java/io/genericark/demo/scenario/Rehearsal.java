@@ -21,7 +21,7 @@ public final class Rehearsal {
 
     public Rehearsal(Scenario scenario, List<NodeId> nodes, Installation installation, Timeline timeline) {
         this.scenario = scenario;
-        this.nodes = nodes;
+        this.nodes = scenario.nodes(nodes);
         this.installation = installation;
         this.timeline = timeline;
     }

@@ -1,9 +1,11 @@
 package io.genericark.demo.scenario;
 
+import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Way;
 import java.io.IOException;
+import java.util.List;
 
 /** Something that befalls a cluster in service. */
 public interface Scenario {
@@ -21,6 +23,11 @@ public interface Scenario {
     /** With how many nodes it makes sense. Two have a store as their third vote. */
     default int fewestNodes() {
         return 3;
+    }
+
+    /** Which of the nodes that were asked for it runs on. */
+    default List<NodeId> nodes(List<NodeId> asked) {
+        return asked;
     }
 
     /**

@@ -33,6 +33,12 @@ public final class Scenarios {
                     Way.NLB,
                     "the load balancer hands connections to the node that has the service and to no other, after a switchover"
                             + " and after its death"),
+            new OnPremises(),
+            new Takeover(
+                    "peered-regions",
+                    Way.PEERED_REGIONS,
+                    "clients in two regions and on premises find the node that has the service by its name, after a switchover and after its death"),
+            new OneServer(),
             new CrossRegion(),
             new RegionDown(),
             new OwnerDiesMidway());

@@ -47,7 +47,8 @@ final class Takeover implements Scenario {
         return Succession.moved(first, moved) + "->" + third + " " + way.writes(cluster.aws());
     }
 
-    private void requireAllLeadTo(DemoCluster cluster, NodeId owner) {
+    static void requireAllLeadTo(DemoCluster cluster, NodeId owner) {
+        var way = cluster.way();
         way.awaitFollowed(cluster.aws(), owner);
         var astray = way.astray(cluster.aws(), owner);
         if (!astray.isEmpty()) {

@@ -1,0 +1,70 @@
+package io.genericark.demo.scenario;
+
+import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.DemoCluster;
+import io.genericark.demo.cluster.DemoResources;
+import io.genericark.demo.cluster.Said;
+import io.genericark.demo.cluster.ScenarioFailed;
+import io.genericark.demo.cluster.Way;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Clients on premises and in another VPC follow a switchover and a failover. Then their networks are damaged, and a walk says how. */
+final class OnPremises implements Scenario {
+    private static final NodeId NEXT = new NodeId("node-b");
+    private static final int HAS_CHANGES = 10;
+
+    @Override
+    public String name() {
+        return "on-premises";
+    }
+
+    @Override
+    public String promise() {
+        return "clients behind Direct Connect, behind a VPN and in another VPC reach the node that has the service; ark vip verify names"
+                + " what they lack when they do not";
+    }
+
+    @Override
+    public Way way() {
+        return Way.ON_PREMISES;
+    }
+
+    @Override
+    public String run(DemoCluster cluster) {
+        var first = cluster.awaitService();
+        Takeover.requireAllLeadTo(cluster, first);
+        cluster.awaitKits(NEXT);
+        require(cluster.ask(NEXT, "ark vip verify vip"), 0, "of " + first, "6 of 6 paths work");
+        require(cluster.ask(first, "ark vip plan vip --to " + NEXT), HAS_CHANGES, "1 to change");
+        require(cluster.ask(first, "ark vip verify vip --to " + NEXT), 0, "of " + NEXT, "6 of 6 paths work");
+        cluster.order(first, "ark switchover " + DemoResources.WEB + " --to " + NEXT + " --yes");
+        var second = Succession.await(cluster, first);
+        Takeover.requireAllLeadTo(cluster, second);
+        require(
+                cluster.ask(first, "ark vip trace vip --from 192.168.10.5"),
+                0,
+                "by Direct Connect",
+                "2 of 2 paths work");
+        cluster.kill(second);
+        var third = Succession.await(cluster, second);
+        Takeover.requireAllLeadTo(cluster, third);
+
+        cluster.timeline().tell("demo", "removing the allowed prefix, a return route and a rule of the security group");
+        cluster.aws().hybrid().damage();
+        require(
+                cluster.ask(third, "ark vip verify vip"),
+                1,
+                "Next: aws directconnect update-direct-connect-gateway-association",
+                "Next: aws ec2 create-route",
+                "Next: aws ec2 authorize-security-group-ingress");
+        return Succession.moved(first, second) + "->" + third + " " + way().writes(cluster.aws());
+    }
+
+    private static void require(Said said, int code, String... parts) {
+        if (said.code() != code || !Stream.of(parts).allMatch(said.text()::contains)) {
+            throw new ScenarioFailed(
+                    "that command ended with " + said.code() + "; expected were " + code + " and " + List.of(parts));
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.genericark.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Runs commands of the {@code aws} program in bash, against one simulated AWS and nothing else. */
+record AwsShell(URI endpoint, Path directory) {
+
+    static boolean isInstalled() {
+        return Stream.of(Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1))
+                .anyMatch(each -> Files.isExecutable(Path.of(each, "aws")));
+    }
+
+    /** Fails at the first command that does. */
+    void run(String script, Map<String, String> variables) throws IOException, InterruptedException {
+        var output = Files.createTempFile(directory, "aws", ".out");
+        var builder = new ProcessBuilder("bash", "-eux", "-c", script)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        var environment = builder.environment();
+        environment.keySet().removeIf(name -> name.startsWith("AWS_"));
+        environment.putAll(Map.of(
+                "AWS_ENDPOINT_URL", endpoint.toString(),
+                "AWS_EC2_METADATA_DISABLED", "true",
+                "AWS_ACCESS_KEY_ID", "operator",
+                "AWS_SECRET_ACCESS_KEY", "secret",
+                "AWS_CONFIG_FILE", directory.resolve("config").toString(),
+                "AWS_PAGER", ""));
+        environment.putAll(variables);
+        var code = builder.start().waitFor();
+        assertThat(code).as(Files.readString(output)).isZero();
+    }
+}
