@@ -42,7 +42,8 @@ class DataPlaneTest {
         String verdict(PacketResult result) {
             return switch (result) {
                 case Delivered d -> d.instance().equals(nodeA.id()) ? "node-a" : "node-b";
-                case LeavesVpc l -> l.gateway().id().value().substring(0, 3);
+                case PacketResult.AtResolver _ -> "resolver";
+                case LeavesVpc l -> l.gateway().value().substring(0, 3);
                 case Dropped d -> d.cause().name();
             };
         }

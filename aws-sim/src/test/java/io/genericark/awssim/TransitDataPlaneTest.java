@@ -218,6 +218,7 @@ class TransitDataPlaneTest {
                 d.instance().equals(net.placeA.node().id())
                         ? "A"
                         : d.instance().equals(net.placeB.node().id()) ? "B" : "elsewhere";
+            case PacketResult.AtResolver _ -> "resolver";
             case LeavesVpc l -> "leaves";
             case Dropped d -> d.cause().name();
         };

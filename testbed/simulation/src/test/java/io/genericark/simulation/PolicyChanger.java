@@ -64,7 +64,8 @@ final class PolicyChanger {
                         chance.pick(List.of(Failover.values())),
                         500L * chance.below(3),
                         500L * (1 + chance.below(3)),
-                        chance.pick(List.of(FailoverAnswer.values())), 0));
+                        chance.pick(List.of(FailoverAnswer.values())),
+                        0));
     }
 
     private Colocation colocation(Tag other) {
