@@ -2,6 +2,7 @@ package io.genericark.shell;
 
 import io.genericark.shell.command.ArkCommandLine;
 import io.genericark.shell.interactive.LineRunner;
+import io.genericark.shell.interactive.LoginShellCompleter;
 import io.genericark.shell.interactive.Shell;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
@@ -39,6 +40,13 @@ public final class ArkMain {
         }
         if (args.getFirst().equals("-f")) {
             return scriptFile(args);
+        }
+        if (args.size() == 2 && args.getFirst().equals(LoginShellCompleter.COMMAND)) {
+            var console = Machine.console();
+            LoginShellCompleter.candidates(console, System.getenv(), args.getLast())
+                    .forEach(console.out()::println);
+            console.out().flush();
+            return Exit.OK.code();
         }
         var main = Thread.currentThread();
         Signals.register("INT", main::interrupt);

@@ -387,7 +387,7 @@ class CommandLineTest {
                         + " you gave 'port' | Next: ark resource create TAG --kit KIT",
                 "resource create web --kit web.sh --policy x | --policy needs NAME=VALUE, such as --policy failures=2"
                         + " | Next: ark",
-                "-o yaml status        | --output must be table, json or name, not 'yaml' | Next: ark --help",
+                "-o xml status         | --output must be table, json, yaml, csv or name, not 'xml' | Next: ark --help",
                 "restore web --timeout 5 | --timeout: '5' is not a duration; use a number and a unit | Next: ark"
                         + " restore TAG"
             })

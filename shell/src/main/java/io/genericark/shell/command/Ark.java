@@ -1,6 +1,8 @@
 package io.genericark.shell.command;
 
+import io.genericark.shell.render.Csv;
 import io.genericark.shell.render.Paint.Tone;
+import io.genericark.shell.render.Yaml;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -55,7 +58,7 @@ public final class Ark {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
-            description = "output format: table, json or name")
+            description = "output format: table, json, yaml, csv or name")
     private Format format = Format.TABLE;
 
     @Option(
@@ -64,6 +67,9 @@ public final class Ark {
             scope = ScopeType.INHERIT,
             description = "show this help")
     private boolean helpAsked;
+
+    /** Made on first use: it loads a library, and remembers the header for commands that follow a log. */
+    private @Nullable Csv csv;
 
     public Ark(Console console, Map<String, String> environment) {
         this(console, environment, List.of());
@@ -74,7 +80,11 @@ public final class Ark {
         this.console = console;
         this.typed = List.copyOf(typed);
         given = Optional.empty();
-        defaultSocket = Path.of(environment.getOrDefault("ARK_SOCKET", DEFAULT_SOCKET));
+        var named = typed.indexOf("--socket") + 1; // a line that is being completed is not parsed
+        defaultSocket = Path.of(
+                named > 0 && named < typed.size() - 1
+                        ? typed.get(named)
+                        : environment.getOrDefault("ARK_SOCKET", DEFAULT_SOCKET));
     }
 
     /** For commands that ask this node, whatever their options say. */
@@ -114,14 +124,23 @@ public final class Ark {
                 : new NodeAccess(socket.toString().isEmpty() ? defaultSocket : socket, console.time());
     }
 
-    /** Prints in the chosen format: a table, a JSON document, or names. */
+    /** Prints in the chosen format: a table, JSON documents of one line each, what is made from those, or names. */
     void print(Supplier<String> table, Supplier<String> json, Supplier<Collection<String>> names) {
         switch (format) {
             case TABLE -> console.out().print(table.get());
             case JSON -> console.out().println(json.get());
+            case YAML -> json.get().lines().map(Yaml::of).forEach(console.out()::print);
+            case CSV -> json.get().lines().map(csv()::of).forEach(console.out()::print);
             case NAME -> names.get().forEach(console.out()::println);
         }
         console.out().flush();
+    }
+
+    private Csv csv() {
+        if (csv == null) {
+            csv = new Csv();
+        }
+        return csv;
     }
 
     /** The warning above every table of a node without quorum. */

@@ -45,6 +45,7 @@ public final class ArkCommandLine {
             VipCommand.class,
             InitCommand.class,
             ConfigCommand.class,
+            CompletionCommand.class,
             VersionCommand.class,
             HelpCommand.class);
 

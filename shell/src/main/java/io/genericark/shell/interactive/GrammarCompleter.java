@@ -61,7 +61,8 @@ final class GrammarCompleter implements Completer {
         candidates.addAll(ofGrammar(LineRunner.command(before), typed));
     }
 
-    private List<Candidate> ofGrammar(List<String> before, String typed) {
+    /** The candidates for a word that begins with {@code typed}. */
+    List<Candidate> ofGrammar(List<String> before, String typed) {
         var words = new ArrayList<>(before);
         words.add(typed);
         var root = ArkCommandLine.completing(console, environment, words).getCommandSpec();

@@ -1,0 +1,49 @@
+package io.genericark.shell.interactive;
+
+import io.genericark.shell.line.Words;
+import io.genericark.shell.session.Console;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jline.reader.Candidate;
+import org.jline.reader.Parser;
+
+/** Answers the scripts of {@code ark completion} with the candidates of the interactive shell. */
+public final class LoginShellCompleter {
+    /** The scripts run {@code ark __complete LINE}, with the line up to the cursor. */
+    public static final String COMMAND = "__complete";
+
+    /** What no shell interprets. Login shells insert a candidate as it is, and a kit's name is that of a user's file. */
+    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.,:=@/+-]+");
+
+    /** The launcher starts these; the grammar does not have them. */
+    private static final List<String> PROGRAMS =
+            List.of("agent\tRuns a node.", "demo\tShows a failover on this machine.");
+
+    private LoginShellCompleter() {}
+
+    /** A line for each candidate, in the order to show: the word, and after a tab its description, if it has one. */
+    public static List<String> candidates(Console console, Map<String, String> environment, String line) {
+        var parsed = Words.parser().parse(line, line.length(), Parser.ParseContext.COMPLETE);
+        if (parsed.wordIndex() < 1) {
+            return List.of();
+        }
+        var before = parsed.words().subList(1, parsed.wordIndex());
+        var typed = parsed.word();
+        if (!before.isEmpty() && PROGRAMS.stream().anyMatch(program -> program.startsWith(before.getFirst() + "\t"))) {
+            return List.of();
+        }
+        var ofGrammar = new GrammarCompleter(console, environment)
+                .ofGrammar(before, typed).stream()
+                        .filter(candidate -> PLAIN.matcher(candidate.value()).matches())
+                        .sorted()
+                        .map(LoginShellCompleter::line);
+        var programs = PROGRAMS.stream().filter(program -> before.isEmpty() && program.startsWith(typed));
+        return Stream.concat(ofGrammar, programs).toList();
+    }
+
+    private static String line(Candidate candidate) {
+        return candidate.descr() == null ? candidate.value() : candidate.value() + "\t" + candidate.descr();
+    }
+}
