@@ -2,6 +2,7 @@ package io.genericark.core;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 
 /**
@@ -22,6 +23,14 @@ public record Hierarchy(SortedSet<Tag> members, List<Tag> roots, List<Tag> resto
     /** The tag by which the cluster state refers to it: the least one. */
     public Tag key() {
         return members.first();
+    }
+
+    /** Whether all its resources are extended to this node. */
+    boolean isExtendedTo(NodeId node, Map<Tag, Resource> resources) {
+        return members.stream().allMatch(tag -> {
+            var resource = resources.get(tag);
+            return resource == null || resource.priorities().containsKey(node);
+        });
     }
 
     /** The name that people know it by: its first root. */

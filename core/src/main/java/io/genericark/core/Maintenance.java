@@ -28,13 +28,9 @@ final class Maintenance {
             SortedMap<NodeId, ClusterNode> nodes, SortedMap<Tag, Resource> resources, Hierarchy hierarchy, NodeId id) {
         var node = nodes.get(id);
         return node != null
-                && hierarchy.members().stream().allMatch(tag -> isExtendedTo(resources.get(tag), id))
+                && hierarchy.isExtendedTo(id, resources)
                 && (node.mode() == NodeMode.MAINTENANCE
                         || hierarchy.members().stream().anyMatch(tag -> isUnwatched(resources.get(tag))));
-    }
-
-    private static boolean isExtendedTo(@Nullable Resource resource, NodeId node) {
-        return resource == null || resource.priorities().containsKey(node);
     }
 
     private static boolean isUnwatched(@Nullable Resource resource) {

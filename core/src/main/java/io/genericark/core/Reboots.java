@@ -72,8 +72,7 @@ public final class Reboots {
     /** The nodes to which all resources of a hierarchy are extended. */
     static List<NodeId> nodes(ClusterState state, Hierarchy hierarchy) {
         return state.nodes().keySet().stream()
-                .filter(node -> resources(state, hierarchy)
-                        .allMatch(resource -> resource.priorities().containsKey(node)))
+                .filter(node -> hierarchy.isExtendedTo(node, state.resources()))
                 .toList();
     }
 

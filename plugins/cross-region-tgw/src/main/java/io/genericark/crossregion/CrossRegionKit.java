@@ -115,7 +115,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         return new WalkReport(
                         settings,
                         seen.topology(),
-                        access(ctx, seen, settings.accessRules()),
+                        access(ctx, settings, seen, settings.accessRules()),
                         own(seen).id())
                 .traces();
     }
@@ -124,7 +124,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     public String snapshot(KitContext ctx) throws KitException {
         Observation seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
         Settings settings = Settings.of(ctx.parameters());
-        AccessRules access = access(ctx, seen, EnumSet.allOf(AccessRules.Kind.class));
+        AccessRules access = access(ctx, settings, seen, EnumSet.allOf(AccessRules.Kind.class));
         Scope scope = settings.scope().without(seen.unwritable());
         return new Snapshot(settings.vips(), scope, settings.clients(), seen.topology(), access).write();
     }
@@ -143,17 +143,17 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         if (plan.service() != ServiceState.IN_SERVICE && !plan.obstacles().isEmpty()) {
             return health(plan);
         }
-        return health(plan.with(faults(ctx, seen, plan).stream()
+        return health(plan.with(faults(ctx, settings, seen, plan).stream()
                 .map(fault -> fault.what() + ": " + fault.why() + ". Next: " + fault.next())
                 .toList()));
     }
 
     /** What would keep clients from this node after all changes that the kit can make. */
-    private List<Finding> faults(KitContext ctx, Observation seen, Reconciliation<VipChange> plan) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+    private List<Finding> faults(KitContext ctx, Settings settings, Observation seen, Reconciliation<VipChange> plan)
+            throws KitException {
         AccessRules access = settings.clients().equals(Clients.UNSPECIFIED)
                 ? AccessRules.NONE
-                : access(ctx, seen, settings.accessRules());
+                : access(ctx, settings, seen, settings.accessRules());
         return new WalkReport(
                         settings,
                         AppliedPlan.of(seen.topology(), plan.changes()),
@@ -163,8 +163,9 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     }
 
     /** Leaves half of the action's time for what follows. */
-    private AccessRules access(KitContext ctx, Observation seen, Set<AccessRules.Kind> kinds) throws KitException {
-        Endpoints endpoints = Settings.of(ctx.parameters()).directConnect();
+    private AccessRules access(KitContext ctx, Settings settings, Observation seen, Set<AccessRules.Kind> kinds)
+            throws KitException {
+        Endpoints endpoints = settings.directConnect();
         return new AccessObserver(
                         seen,
                         calls(ctx),
@@ -179,10 +180,12 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         return examine(ctx, seen -> {
             List<Finding> all = new ArrayList<>(new Examination(settings, seen)
                     .findings(ctx.timeLeft(), place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)))));
+            if (settings.clients().equals(Clients.UNSPECIFIED)) {
+                return all;
+            }
             Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
-            if (!settings.clients().equals(Clients.UNSPECIFIED)
-                    && plan.obstacles().isEmpty()) {
-                all.addAll(faults(ctx, seen, plan));
+            if (plan.obstacles().isEmpty()) {
+                all.addAll(faults(ctx, settings, seen, plan));
             }
             return all;
         });

@@ -44,6 +44,7 @@ public final class AccessObserver {
     private static final int WIDTH = 32;
 
     private final Observation seen;
+    private final TopologyIndex index;
     private final Function<RegionAccess, Ec2Calls> ec2;
     private final Function<RegionAccess, DirectConnectClient> directConnect;
 
@@ -55,6 +56,7 @@ public final class AccessObserver {
             Function<RegionAccess, Ec2Calls> ec2,
             Function<RegionAccess, DirectConnectClient> directConnect) {
         this.seen = seen;
+        this.index = new TopologyIndex(seen.topology());
         this.ec2 = ec2;
         this.directConnect = directConnect;
     }
@@ -153,7 +155,6 @@ public final class AccessObserver {
     }
 
     private List<DirectConnectAssociation> associations(Read read) throws KitException {
-        TopologyIndex index = new TopologyIndex(seen.topology());
         List<DirectConnectAssociation> all = new ArrayList<>();
         for (Tgw tgw : seen.topology().tgws()) {
             if (tgw.place().equals(read.place())

@@ -14,10 +14,14 @@ import java.util.Optional;
 sealed interface WalkTarget {
 
     /** The packet takes a VPC's local route. */
-    Verdict kept(VpcId vpc);
+    default Verdict kept(VpcId vpc) {
+        return new Verdict(Kind.REACHES_ANOTHER, "reaches " + vpc + ", which also has the client's addresses");
+    }
 
     /** A route of a VPC sends the packet to an interface. */
-    Verdict at(EniId id, TopologyIndex index);
+    default Verdict at(EniId id, TopologyIndex index) {
+        return new Verdict(Kind.LEAVES, "leaves through " + id);
+    }
 
     /** A transit gateway sends the packet out of AWS. */
     default Verdict beyond(Attachment.End end) {
@@ -63,16 +67,6 @@ sealed interface WalkTarget {
         }
 
         @Override
-        public Verdict kept(VpcId vpc) {
-            return new Verdict(Kind.REACHES_ANOTHER, "reaches " + vpc + ", which also has the client's addresses");
-        }
-
-        @Override
-        public Verdict at(EniId id, TopologyIndex index) {
-            return new Verdict(Kind.LEAVES, "leaves through " + id);
-        }
-
-        @Override
         public Verdict beyond(Attachment.End end) {
             if (end.kind() == Attachment.Kind.OTHER) {
                 return WalkTarget.super.beyond(end);
@@ -94,14 +88,7 @@ sealed interface WalkTarget {
 
         @Override
         public Verdict kept(VpcId other) {
-            return other.equals(vpc)
-                    ? new Verdict(Kind.ARRIVES, "returns to " + vpc)
-                    : new Verdict(Kind.REACHES_ANOTHER, "reaches " + other + ", which also has the client's addresses");
-        }
-
-        @Override
-        public Verdict at(EniId id, TopologyIndex index) {
-            return new Verdict(Kind.LEAVES, "leaves through " + id);
+            return other.equals(vpc) ? new Verdict(Kind.ARRIVES, "returns to " + vpc) : WalkTarget.super.kept(other);
         }
     }
 }
