@@ -45,7 +45,7 @@ final class RebootEscalation {
     private volatile Stage stage = new Stage.Idle();
     private volatile List<Diagnostic> problems = List.of();
 
-    /** What outlives a reboot, and what causes one. */
+    /** Reboots the machine, and keeps a record of that across reboots. */
     interface Machine {
         /** The resources for which it has rebooted. */
         SortedSet<Tag> rebootedFor() throws IOException;

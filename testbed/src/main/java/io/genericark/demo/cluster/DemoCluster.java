@@ -319,7 +319,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     /** Gives a command of {@code ark} at a node once, and shows what it prints. Blocks. */
-    public Said ask(NodeId through, String line) {
+    public CommandOutput ask(NodeId through, String line) {
         timeline.tell("demo", line);
         var said = orders.ask(through, line);
         said.text().lines().forEach(printed -> timeline.tell(through.value(), printed));

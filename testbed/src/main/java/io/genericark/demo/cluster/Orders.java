@@ -62,14 +62,14 @@ final class Orders {
     }
 
     /** Gives one once. Blocks until it has ended. */
-    Said ask(NodeId through, String line) {
+    CommandOutput ask(NodeId through, String line) {
         var said = new StringWriter();
         var writer = new PrintWriter(said, true);
         var console = Console.plain(writer, writer, Time.SYSTEM);
         var code = new LineRunner(
                         console, Map.of("ARK_SOCKET", sockets.apply(through).toString()))
                 .run(line);
-        return new Said(code, said.toString().strip());
+        return new CommandOutput(code, said.toString().strip());
     }
 
     private int say(NodeId through, String line) {

@@ -1,9 +1,9 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.CommandOutput;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
-import io.genericark.demo.cluster.Said;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Way;
 import java.util.List;
@@ -61,10 +61,10 @@ final class OnPremises implements Scenario {
         return Succession.moved(first, second) + "->" + third + " " + way().writes(cluster.aws());
     }
 
-    private static void require(Said said, int code, String... parts) {
-        if (said.code() != code || !Stream.of(parts).allMatch(said.text()::contains)) {
-            throw new ScenarioFailed(
-                    "that command ended with " + said.code() + "; expected were " + code + " and " + List.of(parts));
+    private static void require(CommandOutput output, int code, String... parts) {
+        if (output.code() != code || !Stream.of(parts).allMatch(output.text()::contains)) {
+            throw new ScenarioFailed("expected exit code " + code + " and output with " + List.of(parts)
+                    + ", but got exit code " + output.code());
         }
     }
 }

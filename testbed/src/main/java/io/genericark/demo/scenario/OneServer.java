@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** One machine alone. Its service is killed and restarted; then something that only a reboot ends takes its port. */
+/** One machine alone. Its service is killed and restarted; then a stuck program holds its port until the machine reboots. */
 final class OneServer implements Scenario {
 
     @Override
@@ -51,7 +51,7 @@ final class OneServer implements Scenario {
         var alerts = receiveAlerts(files);
         new KillService().run(cluster);
         if (Files.exists(files.rebootRequest())) {
-            throw new ScenarioFailed("a reboot, although a restart was enough");
+            throw new ScenarioFailed(node + " asked for a reboot, although a restart was enough");
         }
 
         try (var _ = occupyPort(cluster, node)) {
@@ -88,7 +88,7 @@ final class OneServer implements Scenario {
         cluster.freeze(node);
         cluster.killService(node);
         var socket = Waiting.untilPresent("port " + port + " is free", () -> bind(port));
-        cluster.timeline().tell("demo", "a program that only a reboot ends has taken port " + port);
+        cluster.timeline().tell("demo", "a stuck program holds port " + port + " until the next reboot");
         Thread.ofVirtual().name("occupant").start(() -> {
             try {
                 while (true) {
