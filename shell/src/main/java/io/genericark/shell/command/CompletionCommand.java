@@ -27,7 +27,7 @@ final class CompletionCommand implements Callable<Integer> {
 
     private final Ark ark;
 
-    @Parameters(paramLabel = "bash|zsh|fish")
+    @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
     private LoginShell shell = LoginShell.BASH;
 
     CompletionCommand(Ark ark) {
