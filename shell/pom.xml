@@ -19,6 +19,8 @@
     <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
+    <!-- the page in the browser; PageFiles names its version, too -->
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
     <!-- alerts: mail, SNMP traps, SNS -->
     <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>
     <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId></dependency>

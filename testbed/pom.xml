@@ -16,6 +16,7 @@
     <dependency><groupId>io.genericark</groupId><artifactId>dist</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>aws-sim</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -28,7 +28,7 @@ public record Message(String template, List<Message> values) {
     }
 
     /** All of these messages, separated by semicolons. */
-    static Message joined(List<Message> messages) {
+    public static Message joined(List<Message> messages) {
         return messages.size() == 1
                 ? messages.getFirst()
                 : new Message(String.join("; ", Collections.nCopies(messages.size(), PLACE)), messages);

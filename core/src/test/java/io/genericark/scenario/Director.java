@@ -101,6 +101,11 @@ final class Director {
                 w.expect("on");
                 actor(w).tell(new NodeEvent.ProcessExited(tag));
             }
+            case "repair" -> {
+                var tag = CommandText.tag(w);
+                w.expect("on");
+                actor(w).tell(new NodeEvent.RepairRequested(tag));
+            }
             case "stop" -> actor(w).tell(new NodeEvent.StopRequested());
             default -> {
                 var command = CommandText.read(verb, w);

@@ -16,6 +16,19 @@ public interface Preflight {
      */
     List<Finding> preflight(KitContext ctx) throws KitException;
 
+    /**
+     * The preflight for {@code ark rehearse}, which runs once a night. It may also report what an operator may have intended, such as a subnet
+     * without a route to a VIP: only a finding that earlier rehearsals did not have is an alert, and findings are compared by their severity and
+     * {@code what}. Otherwise like {@link #preflight}, except that a quickCheck waits for it.
+     *
+     * @param ctx the resource and the conditions of this call
+     * @return everything that was checked; by default what {@link #preflight} returns
+     * @throws KitException if nothing could be checked
+     */
+    default List<Finding> deepPreflight(KitContext ctx) throws KitException {
+        return preflight(ctx);
+    }
+
     /** How much a finding matters. */
     enum Severity {
         /** No problem. */

@@ -1,9 +1,11 @@
 package io.genericark.admin;
 
 import io.genericark.codec.Codec;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,12 +47,19 @@ public final class AdminJson {
         object.remove("format");
         object.remove("is");
         complete.accept(object);
-        for (var type : Objects.requireNonNull(sealed.getPermittedSubclasses())) {
+        for (var type : records(sealed).toList()) {
             if (word(type).equals(is)) {
                 return sealed.cast(MAPPER.treeToValue(object, type));
             }
         }
         throw new IllegalArgumentException("unknown " + sealed.getSimpleName() + " '" + is + "'");
+    }
+
+    private static Stream<Class<?>> records(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(Objects.requireNonNull(type.getPermittedSubclasses()))
+                        .flatMap(AdminJson::records)
+                : Stream.of(type);
     }
 
     private static String word(Class<?> type) {

@@ -1,6 +1,7 @@
 package io.genericark.admin;
 
 import io.genericark.api.Preflight.Finding;
+import io.genericark.api.Traceable.Trace;
 import io.genericark.audit.AuditEntry;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
@@ -10,8 +11,12 @@ import io.genericark.core.Tag;
 import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.Operation;
 import io.genericark.logging.LogLine;
+import io.genericark.rehearsal.RehearsalDay;
+import io.genericark.rehearsal.RehearsedResource;
 import io.genericark.timing.Delays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** A node's reply. */
 public sealed interface AdminReply {
@@ -49,6 +54,17 @@ public sealed interface AdminReply {
 
     record Measured(Delays delays) implements AdminReply {}
 
+    record Checked(SortedMap<Tag, NodeReport.LocalReport> resources) implements AdminReply {}
+
+    /** @param pending the resources whose rehearsal was asked for and has not ended */
+    record Rehearsed(SortedSet<Tag> pending, List<RehearsedResource> resources, List<RehearsalDay> days)
+            implements AdminReply {
+        public Rehearsed {
+            resources = List.copyOf(resources);
+            days = List.copyOf(days);
+        }
+    }
+
     /** @param families kits that are made on demand and are not in the list */
     record KitList(List<Kit> kits, List<RefusedKit> refused, List<KitFamily> families) implements AdminReply {
         public KitList {
@@ -79,11 +95,18 @@ public sealed interface AdminReply {
      * @param outcome how it ended, such as {@code HEALTHY}
      * @param lines what the kit would do, or the path of a packet
      * @param findings what it checked
+     * @param traces the paths of packets
      */
-    record Inspected(String outcome, String reason, List<String> lines, List<Finding> findings) implements AdminReply {
+    record Inspected(String outcome, String reason, List<String> lines, List<Finding> findings, List<Trace> traces)
+            implements AdminReply {
         public Inspected {
             lines = List.copyOf(lines);
             findings = List.copyOf(findings);
+            traces = List.copyOf(traces);
+        }
+
+        public Inspected(String outcome, String reason, List<String> lines, List<Finding> findings) {
+            this(outcome, reason, lines, findings, List.of());
         }
     }
 
@@ -159,8 +182,17 @@ public sealed interface AdminReply {
         }
     }
 
-    /** One parameter of a kit; {@code defaultText} is empty when there is none. */
-    record Parameter(String name, String type, boolean required, String defaultText, String help) {}
+    /** One parameter of a kit; {@code defaultText} is empty when there is none, and {@code choices} when its values cannot be listed. */
+    record Parameter(
+            String name, String type, boolean required, String defaultText, String help, List<String> choices) {
+        public Parameter {
+            choices = List.copyOf(choices);
+        }
+
+        public Parameter(String name, String type, boolean required, String defaultText, String help) {
+            this(name, type, required, defaultText, help, List.of());
+        }
+    }
 
     /** Kits whose names begin with {@code name} and a colon; {@code members} is empty when they cannot be listed. */
     record KitFamily(String name, String source, String summary, List<String> members) {

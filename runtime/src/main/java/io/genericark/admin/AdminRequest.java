@@ -12,6 +12,11 @@ import org.slf4j.event.Level;
 
 /** A client's request to a node. */
 public sealed interface AdminRequest {
+    /** A request that the node it names answers by itself, with or without quorum. Any node passes it on. */
+    sealed interface ToNode extends AdminRequest {
+        NodeId node();
+    }
+
     /** Returns the committed state as applied on this node, and the node's own view. */
     record Look() implements AdminRequest {}
 
@@ -39,7 +44,7 @@ public sealed interface AdminRequest {
     record OneOperation(OperationId id) implements AdminRequest {}
 
     /**
-     * The latest lines of a node's log. Other nodes than this one are asked by it.
+     * The latest lines of a node's log.
      *
      * @param after only lines with a greater number; 0 for all
      * @param before only lines with a smaller number
@@ -48,17 +53,32 @@ public sealed interface AdminRequest {
      * @param count how many at most; an answer has less when they are long
      */
     record Logs(NodeId node, long after, long before, long sinceMillis, Level level, String tag, int count)
-            implements AdminRequest {}
+            implements ToNode {}
 
     /**
-     * The latest requests for changes that a node was given. Other nodes than this one are asked by it.
+     * The latest requests for changes that a node was given.
      *
      * @param count how many at most
      */
-    record Audit(NodeId node, long sinceMillis, int count) implements AdminRequest {}
+    record Audit(NodeId node, long sinceMillis, int count) implements ToNode {}
 
-    /** The worst delays that a node has measured since then. Other nodes than this one are asked by it. */
-    record Measurements(NodeId node, long sinceMillis) implements AdminRequest {}
+    /** The worst delays that a node has measured since then. */
+    record Measurements(NodeId node, long sinceMillis) implements ToNode {}
+
+    /** How the resources of a node are, and when it checked them. */
+    record Checks(NodeId node) implements ToNode {}
+
+    /** Have the owner of a resource in service run the kit's {@code recover}, as after a drift. Answered at once, like {@link Checks}. */
+    record Repair(NodeId node, Tag tag) implements ToNode {}
+
+    /** Begin to rehearse these resources on a node. Answered at once, like {@link Rehearsals}. */
+    record Rehearse(NodeId node, SortedSet<Tag> tags) implements ToNode {}
+
+    /** The results of a node's rehearsals. */
+    record Rehearsals(NodeId node) implements ToNode {}
+
+    /** The problems of the last rehearsal of these resources are intended. Answered like {@link Rehearsals}. */
+    record AcceptRehearsal(NodeId node, SortedSet<Tag> tags) implements ToNode {}
 
     /** The kits that can be used on this node. */
     record Kits() implements AdminRequest {}

@@ -10,6 +10,15 @@ final class EarlierReplies {
     private EarlierReplies() {}
 
     static void complete(ObjectNode reply) {
+        if (reply.has("findings") && !reply.has("traces")) {
+            reply.putArray("traces");
+        }
+        reply.path("kits")
+                .forEach(kit -> kit.path("parameters").forEach(parameter -> {
+                    if (parameter instanceof ObjectNode object && !object.has("choices")) {
+                        object.putArray("choices");
+                    }
+                }));
         if (reply.path("node") instanceof ObjectNode report) {
             if (!report.has("store")) {
                 report.putObject("store").put("text", "").put("votes", 0);

@@ -38,6 +38,11 @@ enum Permission {
                     case AdminRequest.Kits r -> true;
                     case AdminRequest.Configuration r -> true;
                     case AdminRequest.Plugins r -> true;
+                    case AdminRequest.Checks r -> true;
+                    case AdminRequest.Rehearsals r -> true;
+                    case AdminRequest.Rehearse r -> false;
+                    case AdminRequest.AcceptRehearsal r -> false;
+                    case AdminRequest.Repair r -> false;
                     case AdminRequest.Submit r -> false;
                     case AdminRequest.OneKit r -> false;
                     case AdminRequest.PushKit r -> false;

@@ -6,6 +6,7 @@ import io.genericark.store.objects.StoreAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,7 @@ public record ArkConfig(
         Kits kits,
         Duration preflightInterval,
         Duration standbyInterval,
+        Optional<LocalTime> rehearsalTime,
         KitHost kitHost,
         Guard guard,
         Log log,

@@ -18,6 +18,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -108,6 +111,7 @@ public final class ConfigFile {
                         values.text("ark.kits.systemctl")),
                 interval(values, "ark.preflight.interval"),
                 interval(values, "ark.standby.interval"),
+                timeOfDay(values, "ark.rehearsal.at"),
                 new KitHost(
                         values.bytes("ark.kit-host.max-heap") / (1024 * 1024), values.texts("ark.kit-host.jvm-args")),
                 new Guard(
@@ -131,6 +135,24 @@ public final class ConfigFile {
                             "choose 1 s to 7 days, or 0 to disable it");
         }
         return Duration.ofMillis(millis);
+    }
+
+    private static Optional<LocalTime> timeOfDay(Values values, String path) {
+        String text = values.text(path).strip();
+        if (text.equalsIgnoreCase("off")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm")));
+        } catch (DateTimeParseException e) {
+            values.findings()
+                    .error(
+                            values.where(path),
+                            path + " is '" + text + "'",
+                            "that is not a time of day",
+                            "write hours and minutes in quotes, such as \"03:00\", or off");
+            return Optional.empty();
+        }
     }
 
     private static Cluster cluster(Values values) {

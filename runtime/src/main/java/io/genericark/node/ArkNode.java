@@ -29,6 +29,7 @@ import io.genericark.heartbeat.HeartbeatPaths;
 import io.genericark.history.HistoryFiles;
 import io.genericark.history.HistoryRecorder;
 import io.genericark.kithost.protocol.FromHost;
+import io.genericark.rehearsal.RehearsalFile;
 import io.genericark.timing.DelayHistory;
 import io.genericark.timing.DelayMeter;
 import java.io.IOException;
@@ -36,6 +37,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -45,6 +48,7 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -234,6 +238,10 @@ public final class ArkNode implements AutoCloseable {
         var metrics = open(new NodeMetrics(settings, keeper::state, () -> report(running), paths::statistics, clocks));
         keeper.onCommand(metrics::applied);
         problems.ask(metrics::problems);
+        var logs = new NodeLogs(settings, keeper, delays);
+        var answers = new OwnAnswers(logs, openRehearsals(hands, problems), () -> report(running), events::post);
+        var peers = new PeerRequests(settings.self(), keeper::state, log::ask, answers::answer);
+        log.answerWith(peers::answer);
         open(AdminServer.start(
                 settings.adminAccess(),
                 new NodeAdmin(
@@ -256,8 +264,28 @@ public final class ArkNode implements AutoCloseable {
                                 settings.runDir().resolve("plugins")),
                         preflights,
                         new NodeHistory(settings.self(), history),
-                        new NodeLogs(settings, keeper, log, delays))));
+                        peers,
+                        logs.ofThisNode())));
         LOG.info("{} of cluster {} started, incarnation {}", settings.self(), settings.cluster(), incarnation);
+    }
+
+    private RehearsalRounds openRehearsals(NodeHands hands, NodeProblems problems) {
+        var file = new RehearsalFile(directory);
+        var thread = Executors.newSingleThreadExecutor(
+                Thread.ofVirtual().name("rehearsal").factory());
+        open(thread::shutdownNow);
+        var rehearsals = new RehearsalRounds(
+                settings.self(),
+                settings.rehearsalTime(),
+                keeper::state,
+                new KitRehearsals(settings.self(), keeper::state, hands.kitHosts()),
+                file.read(),
+                file::write,
+                () -> Instant.ofEpochMilli(clocks.wallMillis()).atZone(ZoneId.systemDefault()),
+                thread);
+        problems.ask(rehearsals::problems);
+        open(new RoundTimer("rehearsals", rehearsals::round, RehearsalRounds.AGAIN));
+        return rehearsals;
     }
 
     /** A reboot waits for its alert. Without a lease, this node's state may be outdated. */

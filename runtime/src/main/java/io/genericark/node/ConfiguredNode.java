@@ -60,6 +60,7 @@ public final class ConfiguredNode {
                 python(config.kits().python()),
                 config.preflightInterval(),
                 config.standbyInterval(),
+                config.rehearsalTime(),
                 config.guard().sysrqFile(),
                 config.guard().watchdog(),
                 config.guard().clockJumpMillis(),

@@ -1,5 +1,6 @@
 package io.genericark.node;
 
+import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
 import io.genericark.core.Diagnostic;
 import java.util.List;
@@ -14,6 +15,17 @@ final class KitDiagnostics {
 
     static String cut(String text) {
         return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "...";
+    }
+
+    static Diagnostic cut(Diagnostic problem) {
+        return new Diagnostic(problem.severity(), cut(problem.what()), cut(problem.why()), cut(problem.next()));
+    }
+
+    /** A kit may describe a step in one sentence, as its target. */
+    static String line(Plannable.Step step) {
+        return step.target()
+                + (step.change().isEmpty() ? "" : ": " + step.change())
+                + (step.why().isEmpty() ? "" : "  (" + step.why() + ")");
     }
 
     /** The findings that are problems; not what is fine or could not be checked. */

@@ -7,7 +7,8 @@ import io.genericark.admin.AdminService;
 import io.genericark.admin.NodeReport;
 import io.genericark.api.Ability;
 import io.genericark.api.ParameterSpec;
-import io.genericark.api.Plannable;
+import io.genericark.api.ParameterSpec.Bounds;
+import io.genericark.api.ParameterType;
 import io.genericark.consensus.SubmitException;
 import io.genericark.core.Action;
 import io.genericark.core.ClusterEvent;
@@ -56,7 +57,7 @@ final class NodeAdmin implements AdminService {
     private final PluginChanges plugins;
     private final PreflightRounds preflights;
     private final NodeHistory history;
-    private final NodeLogs logs;
+    private final PeerRequests peers;
     private final NodeAudit audit;
 
     NodeAdmin(
@@ -73,7 +74,8 @@ final class NodeAdmin implements AdminService {
             PluginChanges plugins,
             PreflightRounds preflights,
             NodeHistory history,
-            NodeLogs logs) {
+            PeerRequests peers,
+            NodeAudit audit) {
         this.self = self;
         this.members = members;
         this.upgrade = upgrade;
@@ -87,8 +89,8 @@ final class NodeAdmin implements AdminService {
         this.plugins = plugins;
         this.preflights = preflights;
         this.history = history;
-        this.logs = logs;
-        audit = logs.ofThisNode();
+        this.peers = peers;
+        this.audit = audit;
     }
 
     @Override
@@ -113,9 +115,7 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.InstallKit install -> install(install, by);
             case AdminRequest.Operations asked -> history.latest(asked);
             case AdminRequest.OneOperation(OperationId id) -> history.one(id);
-            case AdminRequest.Logs asked -> logs.lines(asked);
-            case AdminRequest.Audit asked -> logs.audit(asked);
-            case AdminRequest.Measurements asked -> logs.measurements(asked);
+            case AdminRequest.ToNode asked -> peers.ask(asked);
             case AdminRequest.Kits kits -> kits();
             case AdminRequest.OneKit(String name) -> kit(name);
             case AdminRequest.Inspect inspect -> inspect(inspect);
@@ -328,7 +328,15 @@ final class NodeAdmin implements AdminService {
                 spec.type().name(),
                 spec.requirement() == ParameterSpec.Requirement.REQUIRED,
                 spec.defaultText().orElse(""),
-                spec.help());
+                spec.help(),
+                choices(spec));
+    }
+
+    private static List<String> choices(ParameterSpec spec) {
+        if (spec.bounds() instanceof Bounds.OneOf(List<String> values)) {
+            return values;
+        }
+        return spec.type() == ParameterType.FLAG ? List.of("true", "false") : List.of();
     }
 
     private AdminReply inspect(AdminRequest.Inspect inspect) {
@@ -362,7 +370,8 @@ final class NodeAdmin implements AdminService {
                     ? TraceSummary.of(
                             inspect.tag(), state.placementOf(inspect.tag()).owner(), self, answer.traces())
                     : answer.reason() + answer.warning();
-            return new AdminReply.Inspected(answer.outcome().name(), summary, lines(answer), answer.findings());
+            return new AdminReply.Inspected(
+                    answer.outcome().name(), summary, lines(answer), answer.findings(), answer.traces());
         } catch (ExecutionException | TimeoutException e) {
             return failed(Failure.UNAVAILABLE, "the kit did not answer: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -384,7 +393,7 @@ final class NodeAdmin implements AdminService {
     private static List<String> lines(FromHost.Finished finished) {
         var lines = new ArrayList<String>();
         finished.plan().ifPresent(plan -> {
-            plan.steps().forEach(s -> lines.add(line(s)));
+            plan.steps().forEach(s -> lines.add(KitDiagnostics.line(s)));
             lines.addAll(plan.remarks());
         });
         for (var trace : finished.traces()) {
@@ -393,13 +402,6 @@ final class NodeAdmin implements AdminService {
         }
         finished.snapshot().lines().forEach(lines::add);
         return lines;
-    }
-
-    /** A kit may describe a step in one sentence, as its target. */
-    private static String line(Plannable.Step step) {
-        return step.target()
-                + (step.change().isEmpty() ? "" : ": " + step.change())
-                + (step.why().isEmpty() ? "" : "  (" + step.why() + ")");
     }
 
     @Override

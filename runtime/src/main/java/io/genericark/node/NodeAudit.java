@@ -77,7 +77,13 @@ final class NodeAudit {
             case AdminRequest.InstallKit install -> "install kit " + install.name();
             case AdminRequest.ChangePlugin change -> change.change().word() + " plugin " + change.subject();
             case AdminRequest.FormCluster _ -> "form a new cluster";
+            case AdminRequest.AcceptRehearsal accept ->
+                "accept the rehearsal of " + accept.tags() + " on " + accept.node();
+            case AdminRequest.Repair repair -> "repair " + repair.tag() + " on " + repair.node();
             case AdminRequest.Look _,
+                    AdminRequest.Checks _,
+                    AdminRequest.Rehearse _,
+                    AdminRequest.Rehearsals _,
                     AdminRequest.Watch _,
                     AdminRequest.Operations _,
                     AdminRequest.OneOperation _,
@@ -120,6 +126,8 @@ final class NodeAudit {
                     AdminReply.LogLines _,
                     AdminReply.Audited _,
                     AdminReply.Measured _,
+                    AdminReply.Checked _,
+                    AdminReply.Rehearsed _,
                     AdminReply.KitList _,
                     AdminReply.KitFileList _,
                     AdminReply.Inspected _,

@@ -16,6 +16,7 @@ import io.genericark.store.objects.StoreAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -33,6 +34,7 @@ import java.util.SortedMap;
  * @param runDir for files that may be lost at a reboot: logs of the guard, output of scripts
  * @param preflightInterval time between two preflights of a resource; zero for none
  * @param standbyInterval time between two checks of resources that this node does not own; zero for none
+ * @param rehearsalTime when all resources are rehearsed each day, in local time; empty for never
  * @param python what runs the Python files among the scripts
  */
 public record NodeSettings(
@@ -65,6 +67,7 @@ public record NodeSettings(
         Python python,
         Duration preflightInterval,
         Duration standbyInterval,
+        Optional<LocalTime> rehearsalTime,
         Path sysrqFile,
         Optional<Path> watchdog,
         long jumpMillis,

@@ -190,7 +190,7 @@ final class PreflightRounds {
             case OK ->
                 KitDiagnostics.problems(examination.findings())
                         .limit(PROBLEMS_KEPT)
-                        .map(PreflightRounds::cut)
+                        .map(KitDiagnostics::cut)
                         .toList();
             case DENIED, BROKEN, NOT_STARTED ->
                 List.of(Diagnostic.error("its preflight failed", KitDiagnostics.cut(examination.reason()), ""));
@@ -205,14 +205,6 @@ final class PreflightRounds {
                     CANCELLED,
                     UNSUPPORTED -> List.of();
         };
-    }
-
-    private static Diagnostic cut(Diagnostic problem) {
-        return new Diagnostic(
-                problem.severity(),
-                KitDiagnostics.cut(problem.what()),
-                KitDiagnostics.cut(problem.why()),
-                KitDiagnostics.cut(problem.next()));
     }
 
     /** Reports results that differ from the cluster's state, so that a lost report is repeated. */

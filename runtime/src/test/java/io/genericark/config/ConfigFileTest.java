@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -92,6 +93,7 @@ class ConfigFileTest {
         assertThat(config.kitHost().maxHeapMebibytes()).isEqualTo(384);
         assertThat(config.timing().protocol()).isEqualTo(Timing.DEFAULT);
         assertThat(config.preflightInterval()).isEqualTo(Duration.ofHours(1));
+        assertThat(config.rehearsalTime()).contains(LocalTime.of(3, 0));
         assertThat(config.quorumLossAction()).isEqualTo(QuorumLossAction.KILL);
         assertThat(config.log())
                 .isEqualTo(new ArkConfig.Log(
@@ -138,6 +140,7 @@ class ConfigFileTest {
                         + " ark.timing.election.max",
                 "ark.timing.longest-call = 30 s | longest-call = 30000 ms > lease - 2 * heartbeat + fence = 1500 ms |"
                         + " lower ark.timing.longest-call",
+                "ark.rehearsal.at = \"25:00\" | ark.rehearsal.at is '25:00' | write hours and minutes",
                 "ark.preflight.interval = 10 ms | ark.preflight.interval is 10 ms | choose 1 s to 7 days, or 0",
                 "ark.preflight.interval = 30 days | ark.preflight.interval is 2592000000 ms | choose 1 s to 7 days, or"
                         + " 0",

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.kithost.protocol.FromHost;
+import io.genericark.kithost.protocol.KitAction;
 import io.genericark.kithost.protocol.Outcome;
 import io.genericark.kithost.protocol.RefusedFile;
 import java.io.IOException;
@@ -148,6 +149,17 @@ class JavaScriptKitTest {
         assertThat(host.run("examined.js", QUICK_CHECK, "urgent").outcome()).isEqualTo(Outcome.HEALTHY);
         assertThat(host.answer(again).outcome()).isEqualTo(Outcome.CANCELLED);
         assertThat(host.death).isNotDone();
+    }
+
+    @Test
+    void aRehearsalGivesWayToARestore() {
+        long running = host.start("examined.js", KitAction.DEEP_PREFLIGHT, "rehearsed", Map.of(), 0, 90_000);
+        long queued = host.start("examined.js", KitAction.PLAN, "rehearsed", Map.of(), 0, 90_000);
+
+        assertThat(host.run("examined.js", RESTORE, "rehearsed").outcome()).isEqualTo(Outcome.OK);
+
+        assertThat(host.answer(running).outcome()).isEqualTo(Outcome.CANCELLED);
+        assertThat(host.answer(queued).outcome()).isEqualTo(Outcome.CANCELLED);
     }
 
     /** One that never ends by itself, and has begun. */

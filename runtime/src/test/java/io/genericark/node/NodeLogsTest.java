@@ -25,8 +25,10 @@ import io.genericark.timing.Delays;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,8 +46,9 @@ class NodeLogsTest {
     @TempDir
     private Path dir;
 
-    private NodeLogs a;
-    private NodeLogs b;
+    private final Map<NodeId, NodeLogs> logs = new HashMap<>();
+    private PeerRequests a;
+    private PeerRequests b;
 
     @BeforeEach
     void start() {
@@ -62,17 +65,24 @@ class NodeLogsTest {
         a = node(A, state, this::ask);
     }
 
-    private NodeLogs node(NodeId self, ClusterState state, NodeLogs.Peers peers) {
+    private PeerRequests node(NodeId self, ClusterState state, PeerRequests.Peers peers) {
         var recent = new RecentLines(dir.resolve(self.value()).resolve("log"));
         recent.accept(LogLine.of(NOON, Level.INFO, "Test", "web: logged by " + self, ""));
         recent.accept(LogLine.of(NOON + 1, Level.ERROR, "Test", "something else", ""));
-        return new NodeLogs(
+        var own = new NodeLogs(
                 self,
                 () -> state,
-                peers,
                 Optional.of(recent),
                 new AuditTrail(dir.resolve(self.value()).resolve("audit")),
                 since -> Delays.NONE);
+        logs.put(self, own);
+        return new PeerRequests(
+                self,
+                () -> state,
+                peers,
+                request -> request instanceof AdminRequest.Audit audit
+                        ? own.audit(audit)
+                        : own.lines((AdminRequest.Logs) request));
     }
 
     private byte[] ask(NodeId node, byte[] question) throws IOException {
@@ -97,23 +107,31 @@ class NodeLogsTest {
 
     @Test
     void aNodeShowsItsOwnLogAndAsksOthersForTheirs() {
-        assertThat(texts(a.lines(logs(A, Level.TRACE, "")))).containsExactly("web: logged by node-a", "something else");
-        assertThat(texts(a.lines(logs(B, Level.TRACE, "web")))).containsExactly("web: logged by node-b");
-        assertThat(texts(a.lines(logs(B, Level.WARN, "")))).containsExactly("something else");
+        assertThat(texts(a.ask(logs(A, Level.TRACE, "")))).containsExactly("web: logged by node-a", "something else");
+        assertThat(texts(a.ask(logs(B, Level.TRACE, "web")))).containsExactly("web: logged by node-b");
+        assertThat(texts(a.ask(logs(B, Level.WARN, "")))).containsExactly("something else");
     }
 
     @Test
     void whoDoesNotAnswerIsNamedWithTheReason() {
-        assertThat(a.lines(logs(DEAD, Level.TRACE, "")))
+        assertThat(a.ask(logs(DEAD, Level.TRACE, "")))
                 .isEqualTo(new AdminReply.Failed(Failure.UNAVAILABLE, "node-d does not answer: Connection refused"));
-        assertThat(a.lines(logs(OLD, Level.TRACE, "")))
+        assertThat(a.ask(logs(OLD, Level.TRACE, "")))
                 .isInstanceOfSatisfying(
                         AdminReply.Failed.class,
                         failed -> assertThat(failed.text()).startsWith("node-c runs an earlier version of ark"));
-        assertThat(a.lines(logs(new NodeId("node-x"), Level.TRACE, "")))
+        assertThat(a.ask(logs(new NodeId("node-x"), Level.TRACE, "")))
                 .isInstanceOfSatisfying(
                         AdminReply.Failed.class,
                         failed -> assertThat(failed.failure()).isEqualTo(Failure.NOT_FOUND));
+    }
+
+    @Test
+    void aRequestOfALaterVersionIsAnsweredWithWhatToDo() throws IOException {
+        var question = "{\"format\":\"ark.admin/1\",\"is\":\"foretell\",\"node\":\"node-b\"}";
+
+        assertThat(new String(ask(B, question.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8))
+                .contains("node-b runs an earlier version of ark");
     }
 
     @Test
@@ -127,7 +145,7 @@ class NodeLogsTest {
 
     @Test
     void requestsForChangesAreKeptWithTheirResultAndWithoutValues() {
-        var audit = a.ofThisNode();
+        var audit = Objects.requireNonNull(logs.get(A)).ofThisNode();
         var parameters = new TreeMap<>(Map.of("password", "hunter2", "port", "80"));
         var set = new AdminRequest.Submit(new Command.SetParameters(new Tag("web"), parameters), 1_000);
         var refusal = new Rejection(Rejection.Kind.NOT_FOUND, Message.of("there is no resource web"));
@@ -139,16 +157,15 @@ class NodeLogsTest {
         for (var i = 0; i < 5; i++) {
             audit.denied(NOON + i, set, "eve");
         }
-        assertThat(a.audit(new AdminRequest.Audit(A, 0, 100)))
-                .isInstanceOfSatisfying(AdminReply.Audited.class, found -> {
-                    assertThat(found.entries())
-                            .extracting(entry -> entry.by() + " " + entry.result() + " " + entry.request())
-                            .containsExactly(
-                                    "alice " + Result.DONE + " set parameters of web: password port",
-                                    "bob " + Result.REFUSED + " set parameters of web: password port",
-                                    "bob " + Result.DONE + " install plugin /tmp/kit.jar",
-                                    "eve " + Result.NOT_PERMITTED + " set parameters of web: password port");
-                    assertThat(found.toString()).doesNotContain("hunter2").contains("there is no resource web");
-                });
+        assertThat(a.ask(new AdminRequest.Audit(A, 0, 100))).isInstanceOfSatisfying(AdminReply.Audited.class, found -> {
+            assertThat(found.entries())
+                    .extracting(entry -> entry.by() + " " + entry.result() + " " + entry.request())
+                    .containsExactly(
+                            "alice " + Result.DONE + " set parameters of web: password port",
+                            "bob " + Result.REFUSED + " set parameters of web: password port",
+                            "bob " + Result.DONE + " install plugin /tmp/kit.jar",
+                            "eve " + Result.NOT_PERMITTED + " set parameters of web: password port");
+            assertThat(found.toString()).doesNotContain("hunter2").contains("there is no resource web");
+        });
     }
 }

@@ -377,14 +377,14 @@ class CommandLineTest {
                 "swichover web         | there is no command 'swichover' in ark | Did you mean: ark switchover?",
                 "satus                 | there is no command 'satus' in ark | Did you mean: ark status?",
                 "watch status          | watch is a command of the interactive shell | Next: ark",
-                "node                  | ark node needs a command: add, replace, remove, | Next: ark node --help",
+                "node                  | ark node needs a command: drain, add, replace, remove, | Next: ark node --help",
                 "status --foo          | ark status has no option --foo | Next: ark status --help",
                 "status extra          | 'extra' is one argument too many | Next: ark status",
                 "switchover web node-a | --to NODE is missing | Next: ark switchover TAG --to NODE",
                 "switchover            | TAG and --to NODE are missing | Next: ark switchover TAG --to NODE",
                 "restore web --on      | --on NODE is missing | Next: ark restore TAG",
                 "resource create web --kit web.sh --param port | --param needs NAME=VALUE, such as --param port=8080;"
-                        + " you gave 'port' | Next: ark resource create TAG --kit KIT",
+                        + " you gave 'port' | Next: ark resource create TAG [NAME=VALUE] --kit KIT",
                 "resource create web --kit web.sh --policy x | --policy needs NAME=VALUE, such as --policy failures=2"
                         + " | Next: ark",
                 "-o xml status         | --output must be table, json, yaml, csv or name, not 'xml' | Next: ark --help",

@@ -18,20 +18,29 @@ import io.genericark.core.NodeId;
 import io.genericark.core.NodeRole;
 import io.genericark.core.PushedFile;
 import io.genericark.core.Submission;
+import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationId;
+import io.genericark.rehearsal.RehearsalFindings;
+import io.genericark.rehearsal.RehearsalLog;
 import io.genericark.shell.rehearsal.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Three nodes behind one real admin socket: the state is real, and owners act when {@link #work} is called. */
 public final class FakeCluster implements AdminService, AutoCloseable {
@@ -59,6 +68,13 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     AdminRequest.Operations askedForHistory = new AdminRequest.Operations("", "", 0, 0);
 
     Owners owners = Owners.AT_ONCE;
+
+    /** What the rehearsals of each node find. */
+    final Map<NodeId, RehearsalFindings> findings = new ConcurrentHashMap<>();
+
+    volatile Runnable onRepair = () -> {};
+
+    private final Map<NodeId, RehearsalLog> rehearsals = new HashMap<>();
 
     public FakeCluster(Path socket) throws IOException {
         submit(new Command.Form(
@@ -170,6 +186,14 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Logs logs -> LogSamples.lines(logs);
             case AdminRequest.Audit audit -> LogSamples.audit(audit);
             case AdminRequest.Measurements asked -> LogSamples.measurements(asked);
+            case AdminRequest.Checks(NodeId node) -> checks(node);
+            case AdminRequest.Repair repair -> {
+                onRepair.run();
+                yield checks(repair.node());
+            }
+            case AdminRequest.Rehearse(NodeId node, var tags) -> rehearsed(node, log -> rehearse(log, node, tags));
+            case AdminRequest.AcceptRehearsal(NodeId node, var tags) -> rehearsed(node, log -> log.accepting(tags));
+            case AdminRequest.Rehearsals(NodeId node) -> rehearsed(node, log -> log);
             case AdminRequest.Kits kits -> Samples.KITS;
             case AdminRequest.PushKit push -> new AdminReply.Submitted(push(push));
             case AdminRequest.OneKit(String name) -> Samples.oneKit(name);
@@ -185,6 +209,39 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.FormCluster form -> new AdminReply.ClusterFormed("forming a new cluster");
             case AdminRequest.Watch watch -> throw new IllegalStateException("a stream");
         };
+    }
+
+    /** Every node checked everything 7 seconds ago. */
+    private AdminReply checks(NodeId node) {
+        var resources = new TreeMap<Tag, NodeReport.LocalReport>();
+        state.resources()
+                .keySet()
+                .forEach(tag -> resources.put(tag, new NodeReport.LocalReport("IN", "", 60_000, 7_000, 0, "")));
+        return silent.contains(node) ? noAnswer(node) : new AdminReply.Checked(resources);
+    }
+
+    private static AdminReply noAnswer(NodeId node) {
+        return new AdminReply.Failed(AdminReply.Failure.UNAVAILABLE, node + " does not answer");
+    }
+
+    private AdminReply rehearsed(NodeId node, UnaryOperator<RehearsalLog> change) {
+        if (silent.contains(node)) {
+            return noAnswer(node);
+        }
+        var log = change.apply(rehearsals.getOrDefault(node, RehearsalLog.EMPTY));
+        rehearsals.put(node, log);
+        return new AdminReply.Rehearsed(new TreeSet<>(), log.latest(), log.days());
+    }
+
+    private RehearsalLog rehearse(RehearsalLog before, NodeId node, Set<Tag> tags) {
+        var log = before;
+        for (var tag : tags) {
+            log = log.with(
+                    tag,
+                    Instant.ofEpochMilli(1_100_000).atZone(ZoneOffset.UTC),
+                    findings.getOrDefault(node, RehearsalFindings.NONE));
+        }
+        return log;
     }
 
     private AdminReply history(AdminRequest.Operations operations) {

@@ -11,6 +11,7 @@ import io.genericark.shell.render.EventText;
 import io.genericark.shell.render.FindingsText;
 import io.genericark.shell.render.HistoryText;
 import io.genericark.shell.render.KitText;
+import io.genericark.shell.render.Language;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
 import io.genericark.shell.render.PlacesText;
@@ -39,6 +40,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
@@ -64,11 +66,19 @@ class GoldenTest {
     private static final Screen COLOUR =
             new Screen("80 columns, colour and lines", new Page(80, Paint.ANSI, Branches.LINES));
 
+    private static final Screen JAPANESE =
+            new Screen("80 columns, Japanese", new Page(80, Paint.NONE, Branches.ASCII, Language.JAPANESE));
+
     private record View(
             String name, List<Scene> scenes, List<Screen> screens, BiFunction<ClusterSnapshot, Page, String> text) {}
 
     private static final List<View> VIEWS = List.of(
             new View("status", Scene.all(), List.of(NARROW, WIDE, COLOUR), GoldenTest::status),
+            new View(
+                    "status-ja",
+                    List.of(Scene.NODE_LOST, Scene.NOWHERE, Scene.NO_QUORUM),
+                    List.of(JAPANESE),
+                    GoldenTest::status),
             new View(
                     "node-list",
                     List.of(Scene.NODE_LOST, Scene.NO_QUORUM),
@@ -155,7 +165,8 @@ class GoldenTest {
                 .map(v -> DynamicTest.dynamicTest(
                         v.name(),
                         () -> sections(v)
-                                .filter(s -> !s.screen().equals(COLOUR))
+                                .filter(s -> !s.screen().equals(COLOUR)
+                                        && !s.screen().equals(JAPANESE))
                                 .forEach(s -> assertThat(s.text()).matches("[\\x20-\\x7e\\n]*"))));
     }
 
@@ -174,8 +185,9 @@ class GoldenTest {
     private static void fits(Section section) {
         assertThat(section.text().lines())
                 .as(section.title())
-                .allSatisfy(l -> assertThat(l.replaceAll(ESCAPE + "\\[[\\d;]*m", ""))
-                        .hasSizeLessThanOrEqualTo(section.screen().page().width()));
+                .allSatisfy(l -> assertThat(AttributedString.fromAnsi(l).columnLength())
+                        .as(l)
+                        .isLessThanOrEqualTo(section.screen().page().width()));
     }
 
     private record Section(Scene scene, Screen screen, String text) {

@@ -25,11 +25,23 @@ record Ran(int code, String out, String err) {
         return ArkCommandLine.create(console, Map.of());
     }
 
+    static Ran inJapanese(Path socket, String... args) {
+        return in(
+                Map.of("ARK_SOCKET", socket.toString(), "LANG", "ja_JP.UTF-8"),
+                Console.Person.NOBODY,
+                new SteppedTime(),
+                args);
+    }
+
     static Ran as(Console.Person person, Time time, Path socket, String... args) {
+        return in(Map.of("ARK_SOCKET", socket.toString()), person, time, args);
+    }
+
+    private static Ran in(Map<String, String> environment, Console.Person person, Time time, String... args) {
         var out = new StringWriter();
         var err = new StringWriter();
         var console = new Console(new PrintWriter(out), new PrintWriter(err), () -> Page.PLAIN, person, time);
-        var code = ArkCommandLine.execute(console, Map.of("ARK_SOCKET", socket.toString()), List.of(args));
+        var code = ArkCommandLine.execute(console, environment, List.of(args));
         console.out().flush();
         console.err().flush();
         return new Ran(code, out.toString(), err.toString());

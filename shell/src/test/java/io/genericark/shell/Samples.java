@@ -26,7 +26,8 @@ public final class Samples {
                             List.of("exec", "network"),
                             List.of(
                                     new AdminReply.Parameter("port", "INTEGER", true, "", "where it listens"),
-                                    new AdminReply.Parameter("greeting", "TEXT", false, "hello", "")),
+                                    new AdminReply.Parameter(
+                                            "greeting", "TEXT", false, "hello", "", List.of("hello", "hi"))),
                             20_000,
                             5_000,
                             2_000,

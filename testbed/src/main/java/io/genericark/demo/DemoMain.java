@@ -56,6 +56,11 @@ public final class DemoMain implements Callable<Integer> {
             description = "The last line is PASS NAME figures (exit code 0) or FAIL NAME reason (exit code 1).")
     private boolean asserted;
 
+    @Option(
+            names = "--ui",
+            description = "Also a page in the browser, with buttons that break things. The nodes are in three regions.")
+    private boolean page;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -81,7 +86,11 @@ public final class DemoMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
+        if (page && !scenario.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "with --ui you break things yourself; leave out --scenario");
+        }
         if (nodes < FEWEST || nodes > MOST) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -105,13 +114,13 @@ public final class DemoMain implements Callable<Integer> {
         return verdict.passed() ? 0 : 1;
     }
 
-    private Integer interactive(Installation installation) {
+    private Integer interactive(Installation installation) throws InterruptedException {
         if (asserted) {
             throw new ParameterException(
                     spec.commandLine(), "--assert judges a scenario; name one: --scenario kill-owner");
         }
         try {
-            DemoPrompt.run(names(), installation);
+            DemoPrompt.run(names(), installation, page ? DemoPrompt.Extra.PAGE : DemoPrompt.Extra.NOTHING);
             return 0;
         } catch (IOException | ScenarioFailed e) {
             System.err.println("ark demo: " + e.getMessage());

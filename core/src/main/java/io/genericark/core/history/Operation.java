@@ -2,6 +2,7 @@ package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import java.util.Collections;
@@ -37,6 +38,10 @@ public record Operation(
 
     /** What was done, and the result, in one sentence. */
     public String text() {
+        return message().text();
+    }
+
+    public Message message() {
         return OperationText.of(this);
     }
 

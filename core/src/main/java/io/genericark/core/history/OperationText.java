@@ -1,65 +1,73 @@
 package io.genericark.core.history;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Operations as sentences: what was done, and the result. */
 final class OperationText {
+    private static final Message NOTHING = Message.of("");
+
     private OperationText() {}
 
-    static String of(Operation operation) {
+    static Message of(Operation operation) {
         var outcome = outcome(operation);
-        return what(operation)
-                + (outcome.isEmpty() ? "" : ": " + outcome)
-                + (operation.times() == 1 ? "" : ", " + operation.times() + " times");
+        var once = outcome.equals(NOTHING) ? what(operation) : Message.of("{}: {}", what(operation), outcome);
+        return operation.times() == 1 ? once : Message.of("{}, {} times", once, operation.times());
     }
 
-    private static String what(Operation operation) {
+    private static Message what(Operation operation) {
         var name = operation.subject();
         var open = operation.result().isOpen();
         var route = operation.route();
         var goal = route.asked() == null ? route.to() : route.asked();
-        var action = operation.kind().name().toLowerCase(Locale.ROOT) + " of " + name;
+        var move = Message.of("{}{}", place(" from {}", route.from()), place(" to {}", goal));
+        var home = place(" on {}", route.from());
         return switch (operation.kind()) {
-            case FAILOVER, SWITCHOVER, SWITCHBACK -> action + place(" from ", route.from()) + place(" to ", goal);
-            case RECOVERY, REMOVE, RESTART -> action + place(" on ", route.from());
-            case RESTORE -> action + place(" on ", goal);
-            case NODE_JOINED -> name + " joined";
-            case NODE_STOPPED -> name + (open ? " is stopping" : " was stopped");
-            case NODE_LOST -> name + " was lost";
-            case NODE_SUSPECTED -> name + (open ? " is suspected" : " was suspected");
+            case FAILOVER -> Message.of("failover of {}{}", name, move);
+            case SWITCHOVER -> Message.of("switchover of {}{}", name, move);
+            case SWITCHBACK -> Message.of("switchback of {}{}", name, move);
+            case RECOVERY -> Message.of("recovery of {}{}", name, home);
+            case REMOVE -> Message.of("remove of {}{}", name, home);
+            case RESTART -> Message.of("restart of {}{}", name, home);
+            case RESTORE -> Message.of("restore of {}{}", name, place(" on {}", goal));
+            case NODE_JOINED -> Message.of("{} joined", name);
+            case NODE_STOPPED -> Message.of(open ? "{} is stopping" : "{} was stopped", name);
+            case NODE_LOST -> Message.of("{} was lost", name);
+            case NODE_SUSPECTED -> Message.of(open ? "{} is suspected" : "{} was suspected", name);
             case CHANGE ->
                 operation.steps().kept().isEmpty()
-                        ? "change of " + name
-                        : operation.steps().kept().getFirst().text();
+                        ? Message.of("change of {}", name)
+                        : operation.steps().kept().getFirst().message();
         };
     }
 
-    private static String outcome(Operation operation) {
+    private static Message outcome(Operation operation) {
         return switch (operation.result()) {
-            case IN_PROGRESS -> operation.kind().isOfNode() ? "" : "in progress";
-            case NOWHERE -> "not in service on any node";
+            case IN_PROGRESS -> operation.kind().isOfNode() ? NOTHING : Message.of("in progress");
+            case NOWHERE -> Message.of("not in service on any node");
             case DONE -> done(operation);
-            case REPLACED -> "replaced by another request";
-            case UNKNOWN -> "this node does not know how it ended";
+            case REPLACED -> Message.of("replaced by another request");
+            case UNKNOWN -> Message.of("this node does not know how it ended");
         };
     }
 
-    private static String done(Operation operation) {
+    private static Message done(Operation operation) {
         var route = operation.route();
         return switch (operation.kind()) {
             case FAILOVER, RECOVERY, SWITCHOVER, SWITCHBACK, RESTORE, RESTART -> {
                 var missed = route.asked() != null && !route.asked().equals(route.to());
-                yield missed ? "in service on " + route.to() + ", not on " + route.asked() : "in service";
+                yield missed
+                        ? Message.of("in service on {}, not on {}", route.to(), route.asked())
+                        : Message.of("in service");
             }
-            case REMOVE -> "out of service";
-            case NODE_SUSPECTED -> "heard again";
-            case NODE_JOINED, NODE_STOPPED, NODE_LOST, CHANGE -> "";
+            case REMOVE -> Message.of("out of service");
+            case NODE_SUSPECTED -> Message.of("heard again");
+            case NODE_JOINED, NODE_STOPPED, NODE_LOST, CHANGE -> NOTHING;
         };
     }
 
-    private static String place(String preposition, @Nullable NodeId node) {
-        return node == null ? "" : preposition + node;
+    private static Message place(String template, @Nullable NodeId node) {
+        return node == null ? NOTHING : Message.of(template, node);
     }
 }

@@ -20,6 +20,7 @@ final class EventHandler {
             case NodeEvent.ActionFinished e -> ActionOutcomes.finished(step, e);
             case NodeEvent.ProcessExited e ->
                 step.locals.computeIfPresent(e.tag(), (_, local) -> local.withCheckDue(step.now));
+            case NodeEvent.RepairRequested e -> ResourceReconciler.requestRepair(step, e.tag());
             case NodeEvent.KitHostDied e -> ActionOutcomes.kitHostDied(step, e.reason());
             case NodeEvent.ForceRemoveFinished e -> ResourceRemoval.forced(step, e);
             case NodeEvent.LetGoFinished e -> letGoFinished(step, e);

@@ -148,6 +148,12 @@ public record LocalResource(
         return this;
     }
 
+    /** In service as before, with a recover that an operator has asked for. */
+    LocalResource withRepairPending(LocalState.In in) {
+        var drift = new LocalState.Drift("an operator asked for a repair", LocalState.Repair.PENDING);
+        return with(new LocalState.In(in.sinceNanos(), in.nextCheckNanos(), in.warning(), drift), streak);
+    }
+
     /** In service as before; the pending recover was started. */
     LocalResource repairing(LocalState.In in) {
         return new LocalResource(in.repairing(), running, checkedNanos, streak, attempts, deep);

@@ -40,6 +40,9 @@ public sealed interface NodeEvent {
     /** A main process of the resource has exited. That is a reason to check it, not a failure. */
     record ProcessExited(Tag tag) implements NodeEvent {}
 
+    /** An operator asks for a recover of a resource in service. It counts as a drift, so it never fails the resource. */
+    record RepairRequested(Tag tag) implements NodeEvent {}
+
     /** The kit-host ended; what its running actions did is unknown. */
     record KitHostDied(String reason) implements NodeEvent {}
 

@@ -153,6 +153,19 @@ final class ResourceReconciler {
         }
     }
 
+    /** Ignored unless the recover can start at once: nothing is left pending for the end of a maintenance. */
+    static void requestRepair(NodeStep step, Tag tag) {
+        var resource = step.cluster.resources().get(tag);
+        var local = step.local(tag);
+        if (resource != null
+                && local.running() == null
+                && local.state() instanceof LocalState.In in
+                && isWatched(step, resource)
+                && resource.policy().localRecovery() == LocalRecovery.ON) {
+            step.locals.put(tag, local.withRepairPending(in));
+        }
+    }
+
     private static boolean isStable(NodeStep step, LocalState.In in) {
         return step.now - in.sinceNanos() >= STABLE_NANOS;
     }

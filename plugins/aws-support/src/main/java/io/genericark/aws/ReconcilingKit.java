@@ -13,6 +13,7 @@ import io.genericark.api.Warmable;
 import io.genericark.aws.Change.Necessity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -122,6 +123,16 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
      * finds.
      */
     protected final List<Finding> examine(KitContext ctx, Trial<S> trial) throws KitException {
+        return examine(ctx, trial, Reconciliation::remarks);
+    }
+
+    /** The same without the remarks of the plan, for a trial that names each of them better. */
+    protected final List<Finding> examineWithoutRemarks(KitContext ctx, Trial<S> trial) throws KitException {
+        return examine(ctx, trial, _ -> List.of());
+    }
+
+    private List<Finding> examine(KitContext ctx, Trial<S> trial, Function<Reconciliation<T>, List<String>> remarks)
+            throws KitException {
         S seen;
         try {
             seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
@@ -134,7 +145,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding(Severity.OK, "AWS state", "everything that a check needs was read", ""));
         plan.obstacles().forEach(it -> findings.add(new Finding(Severity.ERROR, it.what(), it.why(), it.next())));
-        plan.remarks().forEach(it -> findings.add(new Finding(Severity.WARNING, ctx.tag(), it, "")));
+        remarks.apply(plan).forEach(it -> findings.add(new Finding(Severity.WARNING, ctx.tag(), it, "")));
         findings.addAll(trial.of(seen));
         findings.addAll(surroundings());
         return List.copyOf(findings);

@@ -35,6 +35,7 @@ import io.genericark.crossregion.plan.VipChange;
 import io.genericark.crossregion.snapshot.Snapshot;
 import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Eni;
+import io.genericark.crossregion.topology.Topology;
 import io.genericark.crossregion.walk.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
                         AppliedPlan.of(seen.topology(), plan.changes()),
                         access,
                         own(seen).id())
-                .faults();
+                .faults(plan.service(), ctx.tag());
     }
 
     /** Leaves half of the action's time for what follows. */
@@ -178,8 +179,9 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     public List<Finding> preflight(KitContext ctx) throws KitException {
         Settings settings = Settings.of(ctx.parameters());
         return examine(ctx, seen -> {
-            List<Finding> all = new ArrayList<>(new Examination(settings, seen)
-                    .findings(ctx.timeLeft(), place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)))));
+            Examination examination = new Examination(settings, seen);
+            List<Finding> all = new ArrayList<>(examination.missingRoutes());
+            all.addAll(examination.findings(ctx.timeLeft(), trier(ctx, settings)));
             if (settings.clients().equals(Clients.UNSPECIFIED)) {
                 return all;
             }
@@ -189,6 +191,33 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
             }
             return all;
         });
+    }
+
+    /** Walks from every network, whether or not it is named as one of clients: as packets go now if the VIPs are here, else as after a move here. */
+    @Override
+    public List<Finding> deepPreflight(KitContext ctx) throws KitException {
+        Settings settings = Settings.of(ctx.parameters());
+        return examineWithoutRemarks(ctx, seen -> {
+            List<Finding> all =
+                    new ArrayList<>(new Examination(settings, seen).findings(ctx.timeLeft(), trier(ctx, settings)));
+            Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
+            if (seen.own().isPresent()) {
+                Topology walked = plan.service() == ServiceState.IN_SERVICE
+                        ? seen.topology()
+                        : AppliedPlan.of(seen.topology(), plan.changes());
+                all.addAll(new WalkReport(
+                                settings,
+                                walked,
+                                access(ctx, settings, seen, settings.accessRules()),
+                                own(seen).id())
+                        .allFaults(plan.service(), ctx.tag()));
+            }
+            return all;
+        });
+    }
+
+    private Examination.Trier trier(KitContext ctx, Settings settings) {
+        return place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)));
     }
 
     @Override

@@ -40,17 +40,24 @@ final class Examination {
         Ec2Writes at(Place place) throws KitException;
     }
 
-    /** All findings; blocks for the dry runs, for this time at most. */
+    /** The tables and zones from which a restore would not route the VIPs here. */
+    List<Preflight.Finding> missingRoutes() throws KitException {
+        return seen.own().isEmpty()
+                ? List.of()
+                : Decision.of(wanted, seen, seen.own().get()).plan().findings().stream()
+                        .filter(finding -> finding.kind() == Kind.MISSING || finding.kind() == Kind.ZONE)
+                        .map(PlanFinding::finding)
+                        .toList();
+    }
+
+    /** All other findings; blocks for the dry runs, for this time at most. */
     List<Preflight.Finding> findings(Duration timeLeft, Trier trier) throws KitException {
         if (seen.own().isEmpty()) {
             return List.of();
         }
         Eni own = seen.own().get();
         List<Preflight.Finding> all = new ArrayList<>();
-        Decision.of(wanted, seen, own).plan().findings().stream()
-                .filter(finding -> finding.kind() == Kind.MISSING || finding.kind() == Kind.ZONE)
-                .map(PlanFinding::finding)
-                .forEach(all::add);
+
         addNodes(all);
         addStrangers(all);
         List<DryRuns.Attempt> attempts = Trial.writes(wanted, seen, own).stream()

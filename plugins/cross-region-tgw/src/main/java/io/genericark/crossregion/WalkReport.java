@@ -6,6 +6,7 @@ import io.genericark.api.Traceable.Trace;
 import io.genericark.api.Traceable.Verdict;
 import io.genericark.aws.CidrBlock;
 import io.genericark.aws.EniId;
+import io.genericark.aws.ServiceState;
 import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Topology;
 import io.genericark.crossregion.topology.TopologyIndex;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Turns walks to VIPs into traces and warnings. Pure. */
@@ -70,15 +72,34 @@ record WalkReport(Settings settings, Topology topology, AccessRules access, EniI
     /**
      * The paths that fail, there or back, and the rules that could not be read. Paths through places that could not be read are left out. Unless
      * the parameters name the clients, these are the subnets whose table has a route for a VIP.
+     *
+     * @param here whether the VIPs are on this node now
      */
-    List<Preflight.Finding> faults() {
+    List<Preflight.Finding> faults(ServiceState here, String tag) {
         TopologyIndex index = new TopologyIndex(topology);
+        return faults((source, vip) -> isAsked(index, source, vip), here, tag);
+    }
+
+    /** The same for every source, and the places that could not be read. */
+    List<Preflight.Finding> allFaults(ServiceState here, String tag) {
+        List<Preflight.Finding> all = new ArrayList<>(faults((_, _) -> true, here, tag));
+        topology.unread()
+                .forEach(unread -> all.add(new Preflight.Finding(
+                        Preflight.Severity.UNKNOWN, "the paths through " + unread, unread.reason(), "")));
+        return all;
+    }
+
+    private List<Preflight.Finding> faults(BiPredicate<Source, CidrBlock> isAsked, ServiceState here, String tag) {
         List<Preflight.Finding> faults = new ArrayList<>();
         for (CidrBlock vip : settings.vips()) {
             Set<Source> lost = new HashSet<>();
             for (Way way : ways(vip)) {
-                if (isAsked(index, way.source(), vip) && isFault(way) && lost.add(way.source())) {
-                    faults.add(fault(vip, way));
+                if (isAsked.test(way.source(), vip) && isFault(way) && lost.add(way.source())) {
+                    // a route to this node would cut the clients off from the one that has the VIP
+                    boolean isPremature = here != ServiceState.IN_SERVICE
+                            && way.direction() == Direction.TO_VIP
+                            && way.wrong().isPresent();
+                    faults.add(fault(vip, way, isPremature ? "ark vip verify " + tag : next(way)));
                 }
             }
         }
@@ -105,7 +126,7 @@ record WalkReport(Settings settings, Topology topology, AccessRules access, EniI
                                 .anyMatch(route -> route.destination().prefix(vip) == vip.prefix()));
     }
 
-    private static Preflight.Finding fault(CidrBlock vip, Way way) {
+    private static Preflight.Finding fault(CidrBlock vip, Way way, String next) {
         String where = way.source() + " in " + way.source().place().region();
         return new Preflight.Finding(
                 Preflight.Severity.WARNING,
@@ -116,7 +137,7 @@ record WalkReport(Settings settings, Topology topology, AccessRules access, EniI
                         + way.wrong()
                                 .map(table -> " (first wrong: " + table + ")")
                                 .orElse(""),
-                next(way));
+                next);
     }
 
     private static String next(Way way) {

@@ -227,6 +227,36 @@ final class CrossRegionKitTest extends KitOnSampleNet {
     }
 
     @Test
+    @DisplayName("the deep preflight names a deleted route; only the node with the VIP proposes the route to add")
+    void deepPreflight() throws KitException {
+        Run owner = on(net.a);
+        Run standby = on(net.c);
+        assertThat(warnings(owner)).isEmpty();
+        assertThat(warnings(standby)).isEmpty();
+
+        net.c.table().deleteRoute(VIP);
+
+        String table = net.c.table().id().value();
+        assertThat(warnings(owner)).isNotEmpty().allSatisfy(finding -> {
+            assertThat(finding.why()).contains(table);
+            assertThat(finding.next())
+                    .isEqualTo("aws ec2 create-route --region eu-central-1 --route-table-id " + table
+                            + " --destination-cidr-block " + VIP + " --transit-gateway-id "
+                            + net.c.gateway().id());
+        });
+        assertThat(warnings(standby))
+                .filteredOn(finding -> finding.why().contains("first wrong"))
+                .isNotEmpty()
+                .allSatisfy(finding -> assertThat(finding.next()).startsWith("ark vip verify "));
+    }
+
+    private static List<Preflight.Finding> warnings(Run run) throws KitException {
+        return run.kit().deepPreflight(run.ctx()).stream()
+                .filter(finding -> finding.severity() != Severity.OK)
+                .toList();
+    }
+
+    @Test
     @DisplayName("a preflight needs no more than AWS's dry run, which checks permissions only")
     void documentedDryRun() throws KitException {
         Run run = on(

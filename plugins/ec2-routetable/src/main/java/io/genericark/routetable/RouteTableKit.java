@@ -24,6 +24,7 @@ import io.genericark.aws.Rehearsal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.pf4j.Extension;
 
 /**
@@ -78,15 +79,26 @@ public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> imple
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, seen -> {
-            Settings settings = Settings.of(ctx.parameters());
-            VpcApi trial = trial(ctx, settings, seen.region());
-            List<DryRuns.Attempt> attempts = RouteTrial.writes(settings, seen).stream()
-                    .map(write -> new DryRuns.Attempt(
-                            RouteTrial.name(settings, write), whenRefused(write, seen), () -> make(trial, write)))
-                    .toList();
-            return DryRuns.of(ctx.timeLeft(), attempts);
-        });
+        return examine(ctx, seen -> dryRuns(ctx, seen));
+    }
+
+    @Override
+    public List<Finding> deepPreflight(KitContext ctx) throws KitException {
+        List<CidrBlock> vips = Settings.of(ctx.parameters()).vips();
+        return examineWithoutRemarks(
+                ctx,
+                seen -> Stream.concat(dryRuns(ctx, seen).stream(), RouteTrace.unrouted(vips, seen).stream())
+                        .toList());
+    }
+
+    private List<Finding> dryRuns(KitContext ctx, Seen seen) throws KitException {
+        Settings settings = Settings.of(ctx.parameters());
+        VpcApi trial = trial(ctx, settings, seen.region());
+        List<DryRuns.Attempt> attempts = RouteTrial.writes(settings, seen).stream()
+                .map(write -> new DryRuns.Attempt(
+                        RouteTrial.name(settings, write), whenRefused(write, seen), () -> make(trial, write)))
+                .toList();
+        return DryRuns.of(ctx.timeLeft(), attempts);
     }
 
     /** If the check is off already, a refusal only matters if it is switched on later. */

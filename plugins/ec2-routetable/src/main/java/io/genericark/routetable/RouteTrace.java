@@ -1,5 +1,7 @@
 package io.genericark.routetable;
 
+import io.genericark.api.Preflight;
+import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Traceable.Hop;
 import io.genericark.api.Traceable.Trace;
 import io.genericark.api.Traceable.Verdict;
@@ -26,6 +28,37 @@ final class RouteTrace {
                                 : new Trace(
                                         trace.from() + " to " + vip, trace.hops(), trace.verdict(), trace.reason())))
                 .toList();
+    }
+
+    /** The tables whose packets to a VIP go to no network interface. A blackhole is left out: a restore replaces it. */
+    static List<Finding> unrouted(List<CidrBlock> vips, Seen seen) {
+        return vips.stream()
+                .flatMap(vip -> seen.tables().stream()
+                        .filter(table -> table.longestMatch(vip)
+                                .filter(route ->
+                                        route.state() == State.BLACKHOLE || route.target() instanceof Target.Eni)
+                                .isEmpty())
+                        .map(table -> new Finding(
+                                Preflight.Severity.WARNING,
+                                vip + " does not arrive from " + table.id(),
+                                trace(vip, seen.own(), table).reason() + "; the table serves " + table.users(),
+                                "aws ec2 create-route --region " + seen.region() + " --route-table-id " + table.id()
+                                        + (vip.isIpv6()
+                                                ? " --destination-ipv6-cidr-block "
+                                                : " --destination-cidr-block ")
+                                        + vip + " --network-interface-id " + activeInterface(vip, seen))))
+                .toList();
+    }
+
+    /** Where the other tables send the VIP. This node may not be the active one. */
+    private static String activeInterface(CidrBlock vip, Seen seen) {
+        List<String> targets = seen.tables().stream()
+                .flatMap(table -> table.longestMatch(vip).stream())
+                .filter(route -> route.state() != State.BLACKHOLE && route.target() instanceof Target.Eni)
+                .map(route -> route.target().toString())
+                .distinct()
+                .toList();
+        return targets.size() == 1 ? targets.getFirst() : "ENI-OF-THE-ACTIVE-NODE";
     }
 
     private static List<Trace> of(CidrBlock vip, Seen seen) {

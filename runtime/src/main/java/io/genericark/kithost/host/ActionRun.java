@@ -113,7 +113,8 @@ final class ActionRun implements HostContext {
                 unendedCheck = Outcome.UNANSWERED;
             }
             List<Preflight.Finding> unreadable = unreadableSecrets();
-            if (request.action() == KitAction.PREFLIGHT && !unreadable.isEmpty()) {
+            var isPreflight = request.action() == KitAction.PREFLIGHT || request.action() == KitAction.DEEP_PREFLIGHT;
+            if (isPreflight && !unreadable.isEmpty()) {
                 return KitCall.Answer.examined(unreadable);
             }
             parameters = Parameters.of(kit.descriptor().parameters(), secretParameters.read(masking));

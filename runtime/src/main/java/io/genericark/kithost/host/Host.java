@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs actions, each on its own thread and with a timeout. Actions of one resource run one at a time, in order; a preflight or standby
- * check is cancelled when another action arrives. Actions of different resources run in parallel. {@link #accept} does not block. If a
+ * Runs actions, each on its own thread and with a timeout. Actions of one resource run one at a time, in order; some
+ * {@linkplain io.genericark.kithost.protocol.KitAction#givesWayTo give way}. Actions of different resources run in parallel. {@link #accept} does not block. If a
  * stopped action does not end within the grace period, this process exits, because Java cannot kill a thread.
  */
 public final class Host {
@@ -141,13 +141,10 @@ public final class Host {
         launch(run);
     }
 
-    /** Cancels preflight and standby checks, so that they do not delay other actions. */
     private void giveWay(Deque<ActionRun> lane, ActionRequest request) {
-        if (!request.action().givesWay()) {
-            lane.stream()
-                    .filter(run -> run.request().action().givesWay())
-                    .forEach(run -> stop(run, Outcome.CANCELLED, run == lane.peek()));
-        }
+        lane.stream()
+                .filter(run -> run.request().action().givesWayTo(request.action()))
+                .forEach(run -> stop(run, Outcome.CANCELLED, run == lane.peek()));
     }
 
     private synchronized void cancel(long actionId) {

@@ -96,6 +96,10 @@ final class KitCall {
                 kit instanceof Preflight preflight
                         ? Answer.examined(preflight.preflight(ctx))
                         : unsupported(kit, action);
+            case DEEP_PREFLIGHT ->
+                kit instanceof Preflight preflight
+                        ? Answer.examined(preflight.deepPreflight(ctx))
+                        : unsupported(kit, action);
             case SNAPSHOT ->
                 kit instanceof Snapshottable snapshottable
                         ? Answer.stored(snapshottable.snapshot(ctx))
@@ -124,7 +128,7 @@ final class KitCall {
             case RECOVER -> kit.abilities().contains(Ability.RECOVER);
             case PLAN -> kit.abilities().contains(Ability.PLAN);
             case TRACE -> kit.abilities().contains(Ability.TRACE);
-            case PREFLIGHT -> kit.abilities().contains(Ability.PREFLIGHT);
+            case PREFLIGHT, DEEP_PREFLIGHT -> kit.abilities().contains(Ability.PREFLIGHT);
             case DEEP_CHECK -> kit.abilities().contains(Ability.DEEP_CHECK);
             case SNAPSHOT -> kit.abilities().contains(Ability.SNAPSHOT);
             case STANDBY_CHECK -> kit.abilities().contains(Ability.STANDBY_CHECK);

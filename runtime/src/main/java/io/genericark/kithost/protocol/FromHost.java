@@ -55,7 +55,7 @@ public sealed interface FromHost {
      * @param durationMillis how long it ran
      * @param plan the result of PLAN
      * @param traces the result of TRACE
-     * @param findings the result of PREFLIGHT, STANDBY_CHECK and FENCE_CHECK
+     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK
      * @param snapshot the result of SNAPSHOT; otherwise empty
      * @param leftovers processes that a successful REMOVE left running and that were then killed
      */

@@ -9,6 +9,7 @@ public enum KitAction {
     PLAN("plan"),
     TRACE("trace"),
     PREFLIGHT("preflight"),
+    DEEP_PREFLIGHT("deepPreflight"),
     DEEP_CHECK("deepCheck"),
     SNAPSHOT("snapshot"),
     STANDBY_CHECK("standbyCheck"),
@@ -31,9 +32,13 @@ public enum KitAction {
         return this == QUICK_CHECK || this == DEEP_CHECK;
     }
 
-    /** Whether it is cancelled when another action of its resource arrives, because it is not urgent. */
-    public boolean givesWay() {
-        return this == PREFLIGHT || this == STANDBY_CHECK;
+    /** Whether it is cancelled when that action of its resource arrives. What only informs never delays a failover. */
+    public boolean givesWayTo(KitAction other) {
+        return switch (this) {
+            case PREFLIGHT, STANDBY_CHECK -> other != PREFLIGHT && other != STANDBY_CHECK;
+            case PLAN, TRACE, SNAPSHOT, DEEP_PREFLIGHT -> other == RESTORE || other == REMOVE || other == RECOVER;
+            case RESTORE, REMOVE, RECOVER, QUICK_CHECK, DEEP_CHECK, FENCE, FENCE_CHECK -> false;
+        };
     }
 
     /** Whether processes that it starts may keep running after its success. */

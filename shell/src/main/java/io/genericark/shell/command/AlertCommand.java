@@ -7,6 +7,7 @@ import io.genericark.alert.Outbox;
 import io.genericark.config.ArkConfig;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigRefusedException;
+import io.genericark.core.Message;
 import io.genericark.shell.alert.Delivery;
 import io.genericark.shell.render.AlertText;
 import io.genericark.shell.session.CommandFailure;
@@ -72,7 +73,7 @@ final class AlertCommand implements Callable<Integer> {
             throw unreadable(outbox.directory(), e);
         }
         if (destinations.isEmpty()) {
-            ark.tell("Next: write " + config.alertsFile() + ", then: ark alert test");
+            ark.tell(Message.of("Next: write {}, then: ark alert test", config.alertsFile()));
         }
         return Exit.OK.code();
     }
@@ -92,11 +93,15 @@ final class AlertCommand implements Callable<Integer> {
             throw new CommandFailure(
                     Exit.NOT_FOUND,
                     name == null || all.isEmpty()
-                            ? config.alertsFile() + " names no destination. Next: add one, as docs/alerts.md shows"
-                            : "there is no destination " + name + "; "
-                                    + all.stream()
+                            ? Message.of(
+                                    "{} names no destination. Next: add one, as docs/alerts.md shows",
+                                    config.alertsFile())
+                            : Message.of(
+                                    "there is no destination {}; {}",
+                                    name,
+                                    all.stream()
                                             .map(Destination::name)
-                                            .collect(Collectors.joining(" ", "there are: ", "")));
+                                            .collect(Collectors.joining(" ", "there are: ", ""))));
         }
         var results = send(chosen, config);
         ark.print(
@@ -137,7 +142,8 @@ final class AlertCommand implements Callable<Integer> {
     private ArkConfig config() {
         if (Files.notExists(file)) {
             throw new CommandFailure(
-                    Exit.NOT_FOUND, "there is no " + file + ". Next: ark alert --config FILE, the file of ark agent");
+                    Exit.NOT_FOUND,
+                    Message.of("there is no {}. Next: ark alert --config FILE, the file of ark agent", file));
         }
         try {
             return ConfigFile.load(file).config();
@@ -160,7 +166,9 @@ final class AlertCommand implements Callable<Integer> {
         return e instanceof AccessDeniedException
                 ? new CommandFailure(
                         Exit.NOT_PERMITTED,
-                        "you may not read " + what + ". Next: run the command as the user of the node, usually root")
-                : new CommandFailure(Exit.FAILED, "cannot read " + what + ": " + e);
+                        Message.of(
+                                "you may not read {}. Next: run the command as the user of the node, usually root",
+                                what))
+                : new CommandFailure(Exit.FAILED, Message.of("cannot read {}: {}", what, e));
     }
 }

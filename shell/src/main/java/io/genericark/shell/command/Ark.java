@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.render.Csv;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.render.Yaml;
@@ -147,11 +148,20 @@ public final class Ark {
     String banner(ClusterSnapshot look) {
         return look.hasQuorum()
                 ? ""
-                : console.page().painted(Tone.BAD, QuorumView.of(look).warning(), 0);
+                : console.page().painted(Tone.BAD, say(QuorumView.of(look).warning()), 0);
+    }
+
+    /** In the user's language. */
+    String say(Message message) {
+        return console.language().text(message);
     }
 
     void tell(String text) {
-        console.err().println(text);
+        tell(Message.of(text));
+    }
+
+    void tell(Message message) {
+        console.err().println(say(message));
         console.err().flush();
     }
 }

@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
+import io.genericark.shell.render.Language;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
@@ -23,14 +24,18 @@ public final class ArkCommandLine {
             StatusCommand.class,
             DoctorCommand.class,
             WhyCommand.class,
+            UiCommand.class,
             RestoreCommand.class,
             RemoveCommand.class,
             SwitchoverCommand.class,
+            ApplyCommand.class,
             FailoverCommand.class,
             ResourceCommand.class,
             NodeCommand.class,
             StoreCommand.class,
             SimulateCommand.class,
+            RehearseCommand.class,
+            ReportCommand.class,
             HistoryCommand.class,
             EventsCommand.class,
             AuditCommand.class,
@@ -53,7 +58,9 @@ public final class ArkCommandLine {
 
     /** Runs one command and returns its exit code. Builds only that command's grammar: the whole one takes longer than most commands. */
     public static int execute(Console console, Map<String, String> environment, List<String> words) {
-        return create(new Ark(console, environment), console, neededFor(words)).execute(words.toArray(String[]::new));
+        var localized = console.in(Language.of(environment));
+        return create(new Ark(localized, environment), localized, neededFor(words))
+                .execute(words.toArray(String[]::new));
     }
 
     private static List<Class<?>> neededFor(List<String> words) {
@@ -83,7 +90,7 @@ public final class ArkCommandLine {
      * @param typed the words up to the cursor; names that depend on them are looked up when they are asked for
      */
     public static CommandLine completing(Console console, Map<String, String> environment, List<String> typed) {
-        return create(new Ark(console, environment, typed), console, COMMANDS);
+        return create(new Ark(console, environment, typed), console.in(Language.of(environment)), COMMANDS);
     }
 
     /** Builds the command line for commands that ask this node, whatever their options say. */
@@ -95,6 +102,9 @@ public final class ArkCommandLine {
         CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF); // it warns of a single quote in a value
         var root = new CommandLine(ark, new Factory(ark));
         commands.forEach(root::addSubcommand);
+        if (console.language() != Language.ENGLISH) {
+            new TranslatedHelp(console.language()).apply(root);
+        }
         return root.setOut(console.out())
                 .setErr(console.err())
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
@@ -110,8 +120,8 @@ public final class ArkCommandLine {
 
     private static int explain(Console console, ParameterException e) {
         var problem = UsageProblem.of(e);
-        console.err().println("ark: " + problem.text());
-        console.err().println(problem.advice());
+        console.err().println("ark: " + console.language().text(problem.text()));
+        console.err().println(console.language().text(problem.advice()));
         console.err().flush();
         return Exit.USAGE.code();
     }
@@ -119,7 +129,7 @@ public final class ArkCommandLine {
     private static int explain(Console console, Exception e, ParseResult parsed) throws Exception {
         console.out().flush();
         if (e instanceof CommandFailure trouble) {
-            console.err().println("ark: " + trouble.getMessage());
+            console.err().println("ark: " + console.language().text(trouble.message()));
             console.err().flush();
             return trouble.exit().code();
         }

@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.audit.AuditEntry;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.logging.LogLine;
@@ -69,7 +70,7 @@ final class AuditCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (count < 1 || count > MOST) {
-            throw new CommandFailure(Exit.USAGE, "--count must be from 1 to " + MOST + ", not " + count);
+            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
         }
         var look = ark.node().look();
         var from = since == null ? 0 : Math.max(0, look.nowMillis() - since.toMillis());
@@ -103,8 +104,8 @@ final class AuditCommand implements Callable<Integer> {
                 () -> Json.document("ark.audit/1", look, "audit", audit),
                 List::of);
         audit.missing()
-                .forEach(
-                        each -> ark.tell("note: requests that " + each.node() + " refused are missing: " + each.why()));
+                .forEach(each -> ark.tell(
+                        Message.of("note: requests that {} refused are missing: {}", each.node(), each.why())));
         return (audit.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 

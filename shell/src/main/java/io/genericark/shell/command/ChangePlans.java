@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Command;
 import io.genericark.core.KitOverride;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeMode;
 import io.genericark.core.PushedFile;
@@ -59,7 +60,7 @@ final class ChangePlans {
         } catch (ImpossibleChangeException e) {
             throw new CommandFailure(
                     e.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED,
-                    e.getMessage() + "\nNothing was done.");
+                    Message.of("{}\nNothing was done.", e.getMessage()));
         }
     }
 
@@ -107,7 +108,7 @@ final class ChangePlans {
                 made++;
             }
         } catch (CommandFailure e) {
-            throw new CommandFailure(e.exit(), e.getMessage() + "\n" + progress(made, plan));
+            throw new CommandFailure(e.exit(), Message.of("{}\n{}", e.getMessage(), progress(made, plan)));
         } catch (InterruptedException e) {
             ark.tell(progress(made, plan));
             throw e;
@@ -115,8 +116,10 @@ final class ChangePlans {
         var exit = wait.waits() ? await(started, wait) : Exit.OK;
         if (!plan.outdated().isEmpty()) {
             var first = plan.outdated().first();
-            ark.tell("note: " + Names.of(plan.outdated()) + " will run with earlier parameters until the next restore."
-                    + " Next: ark resource set " + first + " --now");
+            ark.tell(Message.of(
+                    "note: {} will run with earlier parameters until the next restore. Next: ark resource set {} --now",
+                    Names.of(plan.outdated()),
+                    first));
         }
         ark.print(
                 () -> plan.changes().isEmpty() ? unchanged() : "the cluster is now as " + file + " defines it\n",
@@ -156,7 +159,7 @@ final class ChangePlans {
             try {
                 new CommandSubmitter(ark).await(wait, look -> Progress.toService(look, tag, null));
             } catch (CommandFailure e) {
-                ark.tell("ark: " + e.getMessage());
+                ark.tell(Message.of("ark: {}", e.getMessage()));
                 exit = e.exit();
             }
         }

@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.admin.AdminReply;
 import io.genericark.core.KitCompatibility;
 import io.genericark.core.KitVersion;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Resource;
 import io.genericark.node.Version;
@@ -68,8 +69,8 @@ final class ClusterBackupCommand implements Callable<Integer> {
                         + count(written.kits().size(), "script kit") + "\n",
                 () -> Json.document("ark.cluster-backup/1", look, "written", written),
                 () -> List.of(file.toString()));
-        written.missing().forEach(each -> ark.tell("note: not in the backup: " + each));
-        SecretNotes.of(definition).sentences().forEach(each -> ark.tell("note: " + each));
+        written.missing().forEach(each -> ark.tell(Message.of("note: not in the backup: {}", each)));
+        SecretNotes.of(definition).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
         return Exit.OK.code();
     }
 
@@ -162,19 +163,21 @@ final class ClusterBackupCommand implements Callable<Integer> {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            ark.tell(file + " is incomplete and could not be deleted: " + e);
+            ark.tell(Message.of("{} is incomplete and could not be deleted: {}", file, e));
         }
     }
 
     private CommandFailure unwritten(IOException e) {
         return new CommandFailure(
                 Exit.FAILED,
-                file + " was not written: " + e
-                        + ". Next: choose a file in an existing directory that you may write to");
+                Message.of(
+                        "{} was not written: {}. Next: choose a file in an existing directory that you may write to",
+                        file,
+                        e));
     }
 
     private CommandFailure taken() {
         return new CommandFailure(
-                Exit.USAGE, file + " already exists and is not overwritten. Next: choose another file");
+                Exit.USAGE, Message.of("{} already exists and is not overwritten. Next: choose another file", file));
     }
 }

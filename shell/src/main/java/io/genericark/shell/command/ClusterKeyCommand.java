@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.keys.NewKeyFile;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -43,8 +44,10 @@ final class ClusterKeyCommand implements Callable<Integer> {
                 () -> file + "\n",
                 () -> Json.document("ark.cluster-key/1", new Made(file.toString())),
                 () -> List.of(file.toString()));
-        ark.tell("Next: copy it to every other node of the cluster, for example: scp -p " + file + " NODE:"
-                + file.toAbsolutePath());
+        ark.tell(Message.of(
+                "Next: copy it to every other node of the cluster, for example: scp -p {} NODE:{}",
+                file,
+                file.toAbsolutePath()));
         return Exit.OK.code();
     }
 
@@ -58,14 +61,17 @@ final class ClusterKeyCommand implements Callable<Integer> {
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    file + " already exists and a cluster may use its key; nothing was written."
-                            + " Next: choose another name, or add --overwrite");
+                    Message.of(
+                            "{} already exists and a cluster may use its key; nothing was written. Next: choose another"
+                                    + " name, or add --overwrite",
+                            file));
         } catch (NoSuchFileException e) {
             var directory = file.toAbsolutePath().getParent();
             throw new CommandFailure(
-                    Exit.FAILED, "the directory " + directory + " does not exist. Next: mkdir -p " + directory);
+                    Exit.FAILED,
+                    Message.of("the directory {} does not exist. Next: mkdir -p {}", directory, directory));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, "cannot write the key: " + e);
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot write the key: {}", e));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.shell.command;
 
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Command.UnpushKit;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeRole;
 import io.genericark.shell.backup.Backup;
@@ -105,7 +106,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
             return BackupText.parse(UserFile.read(file), file.toString());
         } catch (UnknownEncodingException e) {
             throw new CommandFailure(
-                    Exit.FAILED, file + " is not a backup of a cluster, or it is damaged: " + e.what());
+                    Exit.FAILED, Message.of("{} is not a backup of a cluster, or it is damaged: {}", file, e.what()));
         } catch (UnreadableBackupException e) {
             throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
         }
@@ -116,9 +117,11 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         if (!resources.isEmpty() && !merge) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "this cluster already has resources: " + Names.of(resources)
-                            + ". Nothing was done. Next, to add those of the backup, which overrides resources of the"
-                            + " same name: " + again() + " --merge");
+                    Message.of(
+                            "this cluster already has resources: {}. Nothing was done. Next, to add those of the backup,"
+                                    + " which overrides resources of the same name: {} --merge",
+                            Names.of(resources),
+                            again()));
         }
     }
 
@@ -159,10 +162,13 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         if (!look.state().nodes().containsKey(node)) {
             throw new CommandFailure(
                     Exit.NOT_FOUND,
-                    "this cluster has no node " + node + "; it has "
-                            + Names.of(look.state().nodes().keySet())
-                            + ". Nothing was done. Next: name the node that takes its place, or none: "
-                            + again() + " --node " + old + "=NODE");
+                    Message.of(
+                            "this cluster has no node {}; it has {}. Nothing was done. Next: name the node that takes"
+                                    + " its place, or none: {} --node {}=NODE",
+                            node,
+                            Names.of(look.state().nodes().keySet()),
+                            again(),
+                            old));
         }
         return Optional.of(node);
     }
@@ -195,21 +201,25 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     }
 
     private void tell(Backup backup, List<Installation> kits, Definition wanted) {
-        ark.tell("backup of cluster " + backup.cluster() + ", made " + backup.madeAt() + " by ark " + backup.ark());
+        ark.tell(
+                Message.of("backup of cluster {}, made {} by ark {}", backup.cluster(), backup.madeAt(), backup.ark()));
         for (var each : kits) {
-            ark.tell("install  kit " + (each.kit().name() + " " + each.kit().version()).strip()
-                    + (each.missing().isEmpty() ? "" : " on " + Names.of(each.missing()))
-                    + (each.differing().isEmpty()
+            ark.tell(Message.of(
+                    "install  kit {}{}{}",
+                    (each.kit().name() + " " + each.kit().version()).strip(),
+                    each.missing().isEmpty() ? "" : Message.of(" on {}", Names.of(each.missing())),
+                    each.differing().isEmpty()
                             ? ""
-                            : "; it replaces another version on " + Names.of(each.differing())));
+                            : Message.of("; it replaces another version on {}", Names.of(each.differing()))));
         }
         backup.others().forEach((kit, version) -> {
             if (kit.indexOf(':') < 0) {
-                ark.tell("note: kit " + (kit + " " + version).strip()
-                        + " is not in the backup. If a node lacks it: ark plugin install FILE");
+                ark.tell(Message.of(
+                        "note: kit {} is not in the backup. If a node lacks it: ark plugin install FILE",
+                        (kit + " " + version).strip()));
             }
         });
-        SecretNotes.of(wanted).sentences().forEach(each -> ark.tell("note: " + each));
+        SecretNotes.of(wanted).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
     }
 
     /** Every node keeps its copy of a kit that was not distributed in the old cluster. */

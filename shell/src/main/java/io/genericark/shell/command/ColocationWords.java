@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.Colocation;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -48,7 +49,7 @@ final class ColocationWords {
             return Arrays.stream(value.split(",", -1)).map(Tag::new).collect(Collectors.toCollection(TreeSet::new));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(
-                    Exit.USAGE, "policy " + name + " must be tags such as db,batch, or empty, not " + value);
+                    Exit.USAGE, Message.of("policy {} must be tags such as db,batch, or empty, not {}", name, value));
         }
     }
 

@@ -4,13 +4,16 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Command;
+import io.genericark.core.Message;
 import io.genericark.core.Rejection;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.DurationText;
 import io.genericark.shell.view.Progress;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Submits commands to the cluster and waits for their results. */
@@ -19,9 +22,9 @@ final class CommandSubmitter {
     private static final long LOOK_EVERY_MILLIS = 200;
 
     /** The answer of the cluster: the log index and its events, or why nothing had to change. */
-    private record Answer(long index, List<ClusterEvent> events, String unchanged) {}
+    private record Answer(long index, List<ClusterEvent> events, Optional<Message> unchanged) {}
 
-    private record Result(String outcome, String text, List<ClusterEvent> events) {}
+    private record Result(String outcome, Message text, List<ClusterEvent> events) {}
 
     private final Ark ark;
 
@@ -77,7 +80,7 @@ final class CommandSubmitter {
 
     /** Says that no command is needed. */
     int unchanged(String why) {
-        var answer = new Answer(0, List.of(), why);
+        var answer = new Answer(0, List.of(), Optional.of(Message.of(why)));
         return finish("unchanged", answer, sentence(answer));
     }
 
@@ -95,7 +98,8 @@ final class CommandSubmitter {
     private int service(Answer answer, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
             throws InterruptedException {
         if (!options.waits()) {
-            return finish("accepted", answer, sentence(answer) + "; to follow it: ark status, ark events -f");
+            return finish(
+                    "accepted", answer, Message.of("{}; to follow it: ark status, ark events -f", sentence(answer)));
         }
         try {
             return finish("done", answer, await(answer.index(), options, towards));
@@ -113,17 +117,18 @@ final class CommandSubmitter {
 
     private static Answer answer(SubmitResult outcome) {
         return switch (outcome) {
-            case SubmitResult.Accepted(long index, List<ClusterEvent> events) -> new Answer(index, events, "");
+            case SubmitResult.Accepted(long index, List<ClusterEvent> events) ->
+                new Answer(index, events, Optional.empty());
             case SubmitResult.Refused(long index, Rejection refusal) ->
                 switch (refusal.kind()) {
-                    case STALE -> new Answer(index, List.of(), refusal.text());
-                    case NOT_FOUND -> throw new CommandFailure(Exit.NOT_FOUND, refusal.text());
-                    case REFUSED -> throw new CommandFailure(Exit.REFUSED, refusal.text());
+                    case STALE -> new Answer(index, List.of(), Optional.of(refusal.message()));
+                    case NOT_FOUND -> throw new CommandFailure(Exit.NOT_FOUND, refusal.message());
+                    case REFUSED -> throw new CommandFailure(Exit.REFUSED, refusal.message());
                 };
         };
     }
 
-    private String await(long index, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
+    private Message await(long index, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
             throws InterruptedException {
         var line = new ProgressLine(ark.console());
         var began = ark.console().time().nowMillis();
@@ -134,45 +139,47 @@ final class CommandSubmitter {
                     : towards.apply(look);
             var waited = ark.console().time().nowMillis() - began;
             switch (progress) {
-                case Progress.Done(String text) -> {
+                case Progress.Done(Message text) -> {
                     line.end();
                     return text;
                 }
-                case Progress.Failed(String text) -> {
+                case Progress.Failed(Message text) -> {
                     line.end();
                     throw new CommandFailure(Exit.FAILED, text);
                 }
-                case Progress.Going(String text) -> line.show(hedged(look, text), waited);
+                case Progress.Going(Message text) -> line.show(hedged(look, text), waited);
             }
             if (waited >= options.timeout().toMillis()) {
                 line.end();
                 throw new CommandFailure(
                         Exit.WAITED_TOO_LONG,
-                        "not done after " + DurationText.text(waited) + ": " + hedged(look, progress.text())
-                                + ". The cluster continues. Next: ark status, ark events -f");
+                        Message.of(
+                                "not done after {}: {}. The cluster continues. Next: ark status, ark events -f",
+                                DurationText.text(waited),
+                                hedged(look, progress.message())));
             }
             ark.console().time().pause(LOOK_EVERY_MILLIS);
         }
     }
 
-    private static String hedged(ClusterSnapshot look, String text) {
-        return look.hasQuorum() ? text : "NO QUORUM; last known: " + text;
+    private static Message hedged(ClusterSnapshot look, Message text) {
+        return look.hasQuorum() ? text : Message.of("NO QUORUM; last known: {}", text);
     }
 
-    private static String sentence(Answer answer) {
-        if (!answer.unchanged().isEmpty()) {
-            return "nothing to do: " + answer.unchanged();
+    private static Message sentence(Answer answer) {
+        if (answer.unchanged().isPresent()) {
+            return Message.of("nothing to do: {}", answer.unchanged().get());
         }
-        return answer.events().isEmpty()
-                ? "done"
-                : String.join(
-                        "\n", answer.events().stream().map(ClusterEvent::text).toList());
+        var events = answer.events().stream().map(ClusterEvent::message).toList();
+        return events.isEmpty()
+                ? Message.of("done")
+                : new Message(String.join("\n", Collections.nCopies(events.size(), "{}")), events);
     }
 
-    private int finish(String outcome, Answer answer, String text) {
+    private int finish(String outcome, Answer answer, Message text) {
         var said = answer.unchanged().isEmpty() ? outcome : "unchanged";
         ark.print(
-                () -> text + "\n",
+                () -> ark.say(text) + "\n",
                 () -> Json.document("ark.result/1", new Result(said, text, answer.events())),
                 List::of);
         return Exit.OK.code();

@@ -2,6 +2,7 @@ package io.genericark.shell.command;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
 import io.genericark.shell.render.TimingAdviceText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.EachNode;
@@ -75,7 +76,8 @@ final class ConfigCommand {
                 () -> new TimingAdviceText(ark.console().page(), ZoneId.systemDefault()).text(advice),
                 () -> Json.document("ark.timing-advice/1", look, "advice", advice),
                 List::of);
-        found.missing().forEach((node, why) -> ark.tell("note: no measurements of " + node + ": " + why.getMessage()));
+        found.missing()
+                .forEach((node, why) -> ark.tell(Message.of("note: no measurements of {}: {}", node, why.message())));
         return (found.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.definition.Definition;
 import io.genericark.shell.line.ScriptLines;
 import io.genericark.shell.line.Words;
@@ -149,7 +150,7 @@ final class DefinitionFile {
     }
 
     private CommandFailure failure(ScriptLines.ScriptLine line, Exit exit, String text) {
-        return new CommandFailure(exit, name + ":" + line.number() + ": " + text + "\nNothing was done.");
+        return new CommandFailure(exit, Message.of("{}:{}: {}\nNothing was done.", name, line.number(), text));
     }
 
     private static Exit exit(int code) {

@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.admin.AdminReply.Examination;
 import io.genericark.admin.AdminRequest.Examine;
 import io.genericark.admin.AdminRequest.Scope;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.render.DoctorText;
 import io.genericark.shell.render.StatusText;
@@ -63,7 +64,7 @@ final class DoctorCommand implements Callable<Integer> {
     private NodeId here() {
         ClusterSnapshot look = ark.node().look();
         if (node != null && !look.state().nodes().containsKey(node)) {
-            throw new CommandFailure(Exit.NOT_FOUND, "there is no node " + node + ". Next: ark node list");
+            throw new CommandFailure(Exit.NOT_FOUND, Message.of("there is no node {}. Next: ark node list", node));
         }
         return look.report().node();
     }

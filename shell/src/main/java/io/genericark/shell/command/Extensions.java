@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -20,7 +21,8 @@ final class Extensions {
             var one = ONE.matcher(part.strip());
             if (!one.matches()) {
                 throw new CommandFailure(
-                        Exit.USAGE, "'" + part + "' is not NODE:PRIORITY, such as node-a:1; priority 1 is tried first");
+                        Exit.USAGE,
+                        Message.of("'{}' is not NODE:PRIORITY, such as node-a:1; priority 1 is tried first", part));
             }
             found.put(
                     new NodeId(Objects.requireNonNull(one.group(1))),

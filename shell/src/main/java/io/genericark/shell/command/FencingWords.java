@@ -4,6 +4,7 @@ import io.genericark.admin.AdminReply;
 import io.genericark.core.ClusterState;
 import io.genericark.core.FencingMode;
 import io.genericark.core.FencingSettings;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeRole;
 import io.genericark.shell.session.CommandFailure;
@@ -28,8 +29,9 @@ final class FencingWords {
         if (!kit.abilities().contains("FENCE")) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "kit " + kit.name()
-                            + " cannot shut nodes down. Next: choose one with the ability fence: ark kit list");
+                    Message.of(
+                            "kit {} cannot shut nodes down. Next: choose one with the ability fence: ark kit list",
+                            kit.name()));
         }
         var before = state.fencing() == null ? null : state.fencing().settings();
         var everywhere = new TreeMap<String, String>();
@@ -69,7 +71,8 @@ final class FencingWords {
             var at = word.indexOf('=');
             if (at <= 0) {
                 throw new CommandFailure(
-                        Exit.USAGE, "'" + word + "' is neither NAME=VALUE nor NODE/NAME=VALUE; nothing was changed");
+                        Exit.USAGE,
+                        Message.of("'{}' is neither NAME=VALUE nor NODE/NAME=VALUE; nothing was changed", word));
             }
             pairs.put(word.substring(0, at), word.substring(at + 1));
         }
@@ -90,7 +93,7 @@ final class FencingWords {
     private static void requireNode(ClusterState state, NodeId node) {
         if (!state.nodes().containsKey(node)) {
             throw new CommandFailure(
-                    Exit.NOT_FOUND, "there is no node " + node + "; nothing was changed. Next: ark node list");
+                    Exit.NOT_FOUND, Message.of("there is no node {}; nothing was changed. Next: ark node list", node));
         }
     }
 
@@ -105,9 +108,14 @@ final class FencingWords {
             if (missing.isPresent() && node.role() == NodeRole.VOTER) {
                 throw new CommandFailure(
                         Exit.USAGE,
-                        "to shut " + node.id() + " down, kit " + kit.name() + " needs " + missing.get()
-                                + "; nothing was changed. Next: add " + node.id() + "/" + missing.get() + "=VALUE.\n"
-                                + KitCheck.list(kit));
+                        Message.of(
+                                "to shut {} down, kit {} needs {}; nothing was changed. Next: add {}/{}=VALUE.\n{}",
+                                node.id(),
+                                kit.name(),
+                                missing.get(),
+                                node.id(),
+                                missing.get(),
+                                KitCheck.list(kit)));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.ClusterNode;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Resource;
 import io.genericark.core.Tag;
@@ -15,7 +16,8 @@ final class Found {
     static Resource resource(ClusterSnapshot look, Tag tag) {
         var resource = look.state().resources().get(tag);
         if (resource == null) {
-            throw new CommandFailure(Exit.NOT_FOUND, "there is no resource " + tag + ". Next: ark resource list");
+            throw new CommandFailure(
+                    Exit.NOT_FOUND, Message.of("there is no resource {}. Next: ark resource list", tag));
         }
         return resource;
     }
@@ -25,12 +27,14 @@ final class Found {
         if (node == null) {
             throw new CommandFailure(
                     Exit.NOT_FOUND,
-                    "there is no node " + id + "; the nodes are "
-                            + String.join(
+                    Message.of(
+                            "there is no node {}; the nodes are {}",
+                            id,
+                            String.join(
                                     " ",
                                     look.state().nodes().keySet().stream()
                                             .map(NodeId::value)
-                                            .toList()));
+                                            .toList())));
         }
         return node;
     }

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;
@@ -41,8 +42,10 @@ final class HelpCommand implements Callable<Integer> {
             if (next == null) {
                 throw new CommandFailure(
                         Exit.NOT_FOUND,
-                        "there is no command '" + name + "' in "
-                                + command.getCommandSpec().qualifiedName() + ". Next: ark help");
+                        Message.of(
+                                "there is no command '{}' in {}. Next: ark help",
+                                name,
+                                command.getCommandSpec().qualifiedName()));
             }
             command = next;
         }

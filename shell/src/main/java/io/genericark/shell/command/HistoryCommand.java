@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
 final class HistoryCommand implements Callable<Integer> {
     static final int SHOWN = 20;
 
-    private static final int MOST = 1_000;
+    static final int MOST = 1_000;
 
     private final Ark ark;
 
@@ -74,7 +75,9 @@ final class HistoryCommand implements Callable<Integer> {
         } else if (tag != null || node != null || since != null) {
             throw new CommandFailure(
                     Exit.USAGE,
-                    "an ID names one operation, so --tag, --node and --since do not apply. Next: ark history " + id);
+                    Message.of(
+                            "an ID names one operation, so --tag, --node and --since do not apply. Next: ark history {}",
+                            id));
         } else {
             show(id);
         }
@@ -94,7 +97,7 @@ final class HistoryCommand implements Callable<Integer> {
 
     private void list() {
         if (count < 1 || count > MOST) {
-            throw new CommandFailure(Exit.USAGE, "--count must be from 1 to " + MOST + ", not " + count);
+            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
         }
         var look = ark.node().look();
         var from = since == null ? 0 : look.nowMillis() - since.toMillis();

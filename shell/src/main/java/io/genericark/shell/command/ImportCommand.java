@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.lifekeeper.LifeKeeperTranslation;
 import io.genericark.shell.migration.Remark;
 import io.genericark.shell.migration.Translation;
@@ -44,8 +45,10 @@ final class ImportCommand implements Callable<Integer> {
         ark.print(() -> text(translation), () -> Json.document("ark.import/1", translation), translation::commands);
         var count = translation.remarks().size();
         if (count > 0) {
-            ark.tell("note: " + count + (count == 1 ? " thing" : " things") + " in " + file
-                    + " could not be translated exactly; the comments at the end name them");
+            ark.tell(Message.of(
+                    "note: {} in {} could not be translated exactly; the comments at the end name them",
+                    Message.of(count == 1 ? "{} thing" : "{} things", count),
+                    file));
         }
         return Exit.OK.code();
     }
@@ -75,9 +78,11 @@ final class ImportCommand implements Callable<Integer> {
         } catch (UnreadableConfigurationException e) {
             throw new CommandFailure(
                     Exit.FAILED,
-                    file + " cannot be imported: " + e.getMessage()
-                            + ". Next, on the old cluster: cibadmin --query > old.txt, or for LifeKeeper: lcdstatus >"
-                            + " old.txt");
+                    Message.of(
+                            "{} cannot be imported: {}. Next, on the old cluster: cibadmin --query > old.txt, or for"
+                                    + " LifeKeeper: lcdstatus > old.txt",
+                            file,
+                            e.getMessage()));
         }
     }
 }

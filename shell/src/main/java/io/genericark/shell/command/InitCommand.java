@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.keys.KeyFileText;
@@ -119,9 +120,9 @@ final class InitCommand implements Callable<Integer> {
         try {
             return step.run();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.USAGE, e.getMessage() + ". Nothing was written");
+            throw new CommandFailure(Exit.USAGE, Message.of("{}. Nothing was written", e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, e.getMessage() + ". Nothing was written");
+            throw new CommandFailure(Exit.FAILED, Message.of("{}. Nothing was written", e.getMessage()));
         }
     }
 
@@ -148,8 +149,12 @@ final class InitCommand implements Callable<Integer> {
             }
             throw new CommandFailure(
                     Exit.USAGE,
-                    String.join(" and ", missing) + (missing.size() == 1 ? " is" : " are")
-                            + " missing, and there is no terminal to ask on. Next, for example: " + EXAMPLE);
+                    Message.of(
+                            "{}, and there is no terminal to ask on. Next, for example: {}",
+                            Message.of(
+                                    missing.size() == 1 ? "{} is missing" : "{} are missing",
+                                    String.join(" and ", missing)),
+                            EXAMPLE));
         }
         try (var questions = TerminalQuestions.open()) {
             questions.say("Enter accepts the value in brackets. Ctrl-C stops, and nothing is written.");
@@ -184,8 +189,9 @@ final class InitCommand implements Callable<Integer> {
         if (!differences.isEmpty()) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "this machine is set up differently: " + String.join("; ", differences)
-                            + ". Nothing was written. Next: to replace that, add --force");
+                    Message.of(
+                            "this machine is set up differently: {}. Nothing was written. Next: to replace that, add --force",
+                            String.join("; ", differences)));
         }
     }
 
@@ -196,16 +202,19 @@ final class InitCommand implements Callable<Integer> {
             if (problem.severity() == Severity.ERROR) {
                 errors.add(problem.sentence());
             } else {
-                ark.tell("warning: " + problem.sentence());
+                ark.tell(Message.of("warning: {}", problem.sentence()));
             }
         }
         if (!errors.isEmpty()) {
-            throw new CommandFailure(Exit.FAILED, String.join("\nark: ", errors) + "\nark: nothing was written");
+            throw new CommandFailure(
+                    Exit.FAILED, Message.of("{}\nark: nothing was written", String.join("\nark: ", errors)));
         }
         if (plan.origin() != Origin.GIVEN) {
             OtherNodes.silent(plan.others())
-                    .forEach(node -> ark.tell("note: " + node.name() + " does not answer at " + node.address()
-                            + ": it is off, or a firewall is in the way"));
+                    .forEach(node -> ark.tell(Message.of(
+                            "note: {} does not answer at {}: it is off, or a firewall is in the way",
+                            node.name(),
+                            node.address())));
         }
     }
 
@@ -228,7 +237,7 @@ final class InitCommand implements Callable<Integer> {
             return Service.NOT_STARTED;
         }
         var problem = service.start();
-        problem.ifPresent(why -> ark.tell("ark: the service did not start: " + why));
+        problem.ifPresent(why -> ark.tell(Message.of("ark: the service did not start: {}", why)));
         return problem.isEmpty() ? Service.STARTED : Service.FAILED;
     }
 

@@ -5,6 +5,7 @@ import io.genericark.admin.AdminRequest.Inspect;
 import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -30,8 +31,11 @@ final class Inspections {
         if (!seen.outcome().equals("OK")) {
             throw new CommandFailure(
                     Exit.FAILED,
-                    "cannot take a snapshot of " + tag + ": " + seen.outcome() + ", " + seen.reason()
-                            + ". Nothing was written.");
+                    Message.of(
+                            "cannot take a snapshot of {}: {}, {}. Nothing was written.",
+                            tag,
+                            seen.outcome(),
+                            seen.reason()));
         }
         return lines(seen);
     }

@@ -5,6 +5,7 @@ import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
+import io.genericark.core.Message;
 import io.genericark.kithost.calls.SecretParameters;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -47,7 +48,7 @@ final class KitCheck {
         if (!kit.abilities().contains(ability)) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "kit " + kit.name() + " of " + tag + " cannot " + cannot + ". Next: ark kit show " + kit.name());
+                    Message.of("kit {} of {} cannot {}. Next: ark kit show {}", kit.name(), tag, cannot, kit.name()));
         }
     }
 
@@ -55,7 +56,8 @@ final class KitCheck {
         var missing = missing(kit, given);
         if (!missing.isEmpty()) {
             throw new CommandFailure(
-                    Exit.USAGE, "kit " + kit.name() + " needs " + missing + ": give --param NAME=VALUE.\n" + list(kit));
+                    Exit.USAGE,
+                    Message.of("kit {} needs {}: give --param NAME=VALUE.\n{}", kit.name(), missing, list(kit)));
         }
         known(kit, names(given));
         readable(kit, given.everywhere());
@@ -84,8 +86,11 @@ final class KitCheck {
         if (!missing.isEmpty()) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "kit " + kit.name() + " needs " + missing + ", so it cannot be removed. Next: ark kit show "
-                            + kit.name());
+                    Message.of(
+                            "kit {} needs {}, so it cannot be removed. Next: ark kit show {}",
+                            kit.name(),
+                            missing,
+                            kit.name()));
         }
     }
 
@@ -96,7 +101,7 @@ final class KitCheck {
                     .filter(text -> SecretParameters.secretIn(text).isEmpty())
                     .flatMap(text -> problem(parameter, text))
                     .ifPresent(problem -> {
-                        throw new CommandFailure(Exit.USAGE, "kit " + kit.name() + ", " + problem);
+                        throw new CommandFailure(Exit.USAGE, Message.of("kit {}, {}", kit.name(), problem));
                     });
         }
     }
@@ -114,7 +119,7 @@ final class KitCheck {
         var unknown = named.stream().filter(p -> !known.contains(p)).toList();
         if (!unknown.isEmpty()) {
             throw new CommandFailure(
-                    Exit.USAGE, "kit " + kit.name() + " has no parameter " + unknown + ".\n" + list(kit));
+                    Exit.USAGE, Message.of("kit {} has no parameter {}.\n{}", kit.name(), unknown, list(kit)));
         }
     }
 

@@ -5,6 +5,7 @@ import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminRequest.PushKit;
 import io.genericark.core.Command.UnpushKit;
 import io.genericark.core.KitCompatibility;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.render.KitText;
 import io.genericark.shell.session.CommandFailure;
@@ -122,9 +123,11 @@ final class KitCommand {
                 .ifPresent(kit -> {
                     throw new CommandFailure(
                             Exit.REFUSED,
-                            name + " is a kit of " + kit.source()
-                                    + ", and only script kits can be pushed. Next, on each"
-                                    + " node without it: ark plugin install FILE");
+                            Message.of(
+                                    "{} is a kit of {}, and only script kits can be pushed. Next, on each node without it: ark"
+                                            + " plugin install FILE",
+                                    name,
+                                    kit.source()));
                 });
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.List;
@@ -48,8 +49,12 @@ final class KitIamCommand implements Callable<Integer> {
         if (found.policy().isEmpty()) {
             throw new CommandFailure(
                     Exit.NOT_FOUND,
-                    "kit " + name + " has no IAM policy: there is no META-INF/ark/iam/" + name + ".json in "
-                            + found.source() + "; a kit that does not use AWS needs none");
+                    Message.of(
+                            "kit {} has no IAM policy: there is no META-INF/ark/iam/{}.json in {}; a kit that does not"
+                                    + " use AWS needs none",
+                            name,
+                            name,
+                            found.source()));
         }
         ark.print(
                 () -> as == As.JSON ? found.policy() : terraform(name, found.policy()),

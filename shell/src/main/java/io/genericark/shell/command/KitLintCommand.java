@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.lint.Lint;
 import io.genericark.authoring.lint.LintFinding;
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.kithost.protocol.FromHost;
 import io.genericark.kithost.protocol.KitInfo;
@@ -104,7 +105,9 @@ final class KitLintCommand implements Callable<Integer> {
                 .or(() -> KitChoice.refused(ready, place.kit()).map(RefusedFile::file))
                 .orElseThrow(() -> new CommandFailure(
                         Exit.NOT_FOUND,
-                        KitChoice.whyNot(ready, place.kit(), place.scripts(), place.plugins()) + ". Next: ark kit new "
-                                + KitChoice.bare(place.kit())));
+                        Message.of(
+                                "{}. Next: ark kit new {}",
+                                KitChoice.whyNot(ready, place.kit(), place.scripts(), place.plugins()),
+                                KitChoice.bare(place.kit()))));
     }
 }

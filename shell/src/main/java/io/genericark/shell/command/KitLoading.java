@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.MembershipState;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeRole;
 import io.genericark.shell.session.CommandFailure;
@@ -27,7 +28,7 @@ final class KitLoading {
         try {
             new CommandSubmitter(ark).await(wait, look -> progress(look, kit, nodes));
         } catch (CommandFailure e) {
-            ark.tell("warning: " + e.getMessage());
+            ark.tell(Message.of("warning: {}", e.getMessage()));
         }
     }
 
@@ -38,9 +39,9 @@ final class KitLoading {
                     && node.role() == NodeRole.VOTER
                     && node.presence() == MembershipState.JOINED;
             if (isConcerned && (report == null || !report.kits().containsKey(kit))) {
-                return new Progress.Going("kit " + kit + " is not yet loaded by " + node.id());
+                return new Progress.Going(Message.of("kit {} is not yet loaded by {}", kit, node.id()));
             }
         }
-        return new Progress.Done("kit " + kit + " is loaded");
+        return new Progress.Done(Message.of("kit {} is loaded", kit));
     }
 }

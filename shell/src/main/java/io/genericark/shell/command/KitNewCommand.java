@@ -2,6 +2,7 @@ package io.genericark.shell.command;
 
 import io.genericark.authoring.template.ApiRepository;
 import io.genericark.authoring.template.KitTemplate;
+import io.genericark.core.Message;
 import io.genericark.kithost.jar.JarKits;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -52,11 +53,12 @@ final class KitNewCommand implements Callable<Integer> {
         var made = new Made(name, language.name().toLowerCase(Locale.ROOT), files);
         ark.print(() -> String.join("\n", files) + "\n", () -> Json.document("ark.kit-new/1", made), () -> files);
         if (language == KitTemplate.JAVA && version.isEmpty()) {
-            ark.tell("warning: " + repository.directory()
-                    + " does not exist, so Maven will not find plugin-api. Next: copy the"
-                    + " directory 'maven' of an installation of ark there");
+            ark.tell(Message.of(
+                    "warning: {} does not exist, so Maven will not find plugin-api. Next: copy the directory"
+                            + " 'maven' of an installation of ark there",
+                    repository.directory()));
         }
-        ark.tell("Next: " + next(files.getFirst()));
+        ark.tell(Message.of("Next: {}", next(files.getFirst())));
         return Exit.OK.code();
     }
 
@@ -64,7 +66,8 @@ final class KitNewCommand implements Callable<Integer> {
         try {
             return repository.version();
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, "cannot read " + repository.directory() + ": " + e.getMessage());
+            throw new CommandFailure(
+                    Exit.FAILED, Message.of("cannot read {}: {}", repository.directory(), e.getMessage()));
         }
     }
 
@@ -74,11 +77,13 @@ final class KitNewCommand implements Callable<Integer> {
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    e.getMessage() + " already exists; nothing was written. Next: choose another name, or --dir DIR");
+                    Message.of(
+                            "{} already exists; nothing was written. Next: choose another name, or --dir DIR",
+                            e.getMessage()));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, "cannot write the kit: " + e.getMessage());
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot write the kit: {}", e.getMessage()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.genericark.authoring.conformance.Promises;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
+import io.genericark.core.Message;
 import io.genericark.kithost.script.Python;
 import io.genericark.shell.render.KitTestText;
 import io.genericark.shell.session.CommandFailure;
@@ -140,8 +141,10 @@ final class KitTestCommand implements Callable<Integer> {
         if (!unknown.isEmpty()) {
             throw new CommandFailure(
                     Exit.USAGE,
-                    "there is no promise " + String.join(", ", unknown) + "; the promises are "
-                            + String.join(" ", Promises.names()));
+                    Message.of(
+                            "there is no promise {}; the promises are {}",
+                            String.join(", ", unknown),
+                            String.join(" ", Promises.names())));
         }
         return Promises.all().stream()
                 .filter(promise -> only.isEmpty() || only.contains(promise.name()))
@@ -164,9 +167,9 @@ final class KitTestCommand implements Callable<Integer> {
         try (var scratch = Scratch.make()) {
             return Conformance.run(subject, promises, scratch.directory(), this::show);
         } catch (Conformance.Unusable e) {
-            throw new CommandFailure(Exit.NOT_FOUND, e.getMessage() + ". Next: ark kit lint " + kit);
+            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{}. Next: ark kit lint {}", e.getMessage(), kit));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, "cannot start a kit-host: " + e.getMessage());
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
         }
     }
 
@@ -187,7 +190,7 @@ final class KitTestCommand implements Callable<Integer> {
             try {
                 Files.writeString(junit, JUnitXml.of(name, results));
             } catch (IOException e) {
-                throw new CommandFailure(Exit.FAILED, junit + " cannot be written: " + e.getMessage());
+                throw new CommandFailure(Exit.FAILED, Message.of("{} cannot be written: {}", junit, e.getMessage()));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.genericark.shell.command;
 
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.Scratch;
+import io.genericark.core.Message;
 import io.genericark.kithost.TrialHost;
 import io.genericark.kithost.jar.PluginDirectories;
 import io.genericark.kithost.jar.PluginFiles;
@@ -50,9 +51,10 @@ final class LocalKits {
             try {
                 return Scratch.kits(scripts, plugins);
             } catch (TrialHost.Lost e) {
-                throw new CommandFailure(Exit.FAILED, "kits of " + scripts + " cannot be loaded: " + e.getMessage());
+                throw new CommandFailure(
+                        Exit.FAILED, Message.of("kits of {} cannot be loaded: {}", scripts, e.getMessage()));
             } catch (IOException e) {
-                throw new CommandFailure(Exit.FAILED, "cannot start a kit-host: " + e.getMessage());
+                throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
             }
         }
 
@@ -61,7 +63,8 @@ final class LocalKits {
             return KitChoice.find(ready, kit)
                     .orElseThrow(() -> new CommandFailure(
                             Exit.NOT_FOUND,
-                            KitChoice.whyNot(ready, kit, scripts, plugins) + ". Next: ark kit lint " + kit));
+                            Message.of(
+                                    "{}. Next: ark kit lint {}", KitChoice.whyNot(ready, kit, scripts, plugins), kit)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.render.LogText;
@@ -78,7 +79,7 @@ final class LogsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var most = count == null ? (since == null ? SHOWN : MOST) : count;
         if (most < 1 || most > MOST) {
-            throw new CommandFailure(Exit.USAGE, "--count must be from 1 to " + MOST + ", not " + most);
+            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, most));
         }
         var look = ark.node().look();
         var from = since == null ? 0 : Math.max(0, look.nowMillis() - since.toMillis());
@@ -90,10 +91,11 @@ final class LogsCommand implements Callable<Integer> {
         if (node != null && found.missing().containsKey(node)) {
             throw Objects.requireNonNull(found.missing().get(node));
         }
-        found.missing().forEach((each, why) -> ark.tell("note: no log of " + each + ": " + why.getMessage()));
+        found.missing().forEach((each, why) -> ark.tell(Message.of("note: no log of {}: {}", each, why.message())));
         if (since != null && lines.size() > most) {
-            ark.tell("note: these are only the latest " + most
-                    + " lines of that time. Next: choose with --level, --tag or --node");
+            ark.tell(Message.of(
+                    "note: these are only the latest {} lines of that time. Next: choose with --level, --tag or --node",
+                    most));
         }
         if (follow) {
             follow(reader, found);
@@ -141,7 +143,7 @@ final class LogsCommand implements Callable<Integer> {
             remember(last, next.answers());
             next.missing().forEach((each, why) -> {
                 if (silent.add(each)) {
-                    ark.tell("note: no log of " + each + " for now: " + why.getMessage());
+                    ark.tell(Message.of("note: no log of {} for now: {}", each, why.getMessage()));
                 }
             });
             silent.removeAll(next.answers().keySet());

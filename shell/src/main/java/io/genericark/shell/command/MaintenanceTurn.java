@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.admin.DisruptionBudget;
 import io.genericark.core.Command.SetMode;
 import io.genericark.core.MembershipState;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeMode;
 import io.genericark.core.UnprotectedServices;
@@ -64,15 +65,16 @@ final class MaintenanceTurn {
 
     private Progress isFirst(ClusterSnapshot look) {
         if (Found.node(look, node).mode() != NodeMode.MAINTENANCE) {
-            return new Progress.Going(node + " is not in maintenance yet");
+            return new Progress.Going(Message.of("{} is not in maintenance yet", node));
         }
         var missing = missing(look);
         overtaken = missing.isPresent();
         return missing.isPresent()
                 ? new Progress.Failed(missing.get().why())
-                : new Progress.Done(
-                        node + " is in maintenance: its services keep running while ark is stopped there, but"
-                                + " unprotected. Next, there: systemctl stop ark");
+                : new Progress.Done(Message.of(
+                        "{} is in maintenance: its services keep running while ark is stopped there, but"
+                                + " unprotected. Next, there: systemctl stop ark",
+                        node));
     }
 
     private void withdraw(NodeMode before) {
@@ -96,7 +98,7 @@ final class MaintenanceTurn {
             case DisruptionBudget.Now _ -> Optional.empty();
             case DisruptionBudget.Later(String why, String next) -> Optional.of(new Obstacle(why, next));
             case DisruptionBudget.Never(String why, String next) ->
-                throw new CommandFailure(Exit.REFUSED, why + ". Nothing was done. Next: " + next);
+                throw new CommandFailure(Exit.REFUSED, Message.of("{}. Nothing was done. Next: {}", why, next));
         };
     }
 
@@ -114,7 +116,7 @@ final class MaintenanceTurn {
     }
 
     private static Optional<Obstacle> withoutQuorum(ClusterSnapshot look) {
-        return Optional.of(new Obstacle(QuorumView.of(look).warning(), "ark quorum status"));
+        return Optional.of(new Obstacle(QuorumView.of(look).warning().text(), "ark quorum status"));
     }
 
     /** Returns the first snapshot without an obstacle. */
@@ -133,10 +135,13 @@ final class MaintenanceTurn {
                 line.end();
                 throw new CommandFailure(
                         Exit.WAITED_TOO_LONG,
-                        "nothing was changed within " + DurationText.text(waited) + ": "
-                                + found.get().why() + ". Next: " + found.get().next());
+                        Message.of(
+                                "nothing was changed within {}: {}. Next: {}",
+                                DurationText.text(waited),
+                                found.get().why(),
+                                found.get().next()));
             }
-            line.show("waiting: " + found.get().why(), waited);
+            line.show(Message.of("waiting: {}", found.get().why()), waited);
             ark.console().time().pause(LOOK_EVERY_MILLIS);
         }
     }

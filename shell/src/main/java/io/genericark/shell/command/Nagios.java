@@ -2,7 +2,6 @@ package io.genericark.shell.command;
 
 import io.genericark.core.Severity;
 import io.genericark.shell.session.CommandFailure;
-import io.genericark.shell.view.Problem;
 import io.genericark.shell.view.StatusView;
 import java.util.stream.Collectors;
 
@@ -35,7 +34,7 @@ final class Nagios {
                     "OK - cluster " + status.cluster() + ", "
                             + status.hierarchies().size() + " hierarchies");
         }
-        var text = problems.stream().map(Problem::text).collect(Collectors.joining("; "));
+        var text = problems.stream().map(problem -> problem.text().text()).collect(Collectors.joining("; "));
         return problems.stream().anyMatch(p -> p.severity() == Severity.ERROR)
                 ? say(CRITICAL, "CRITICAL - " + text)
                 : say(WARNING, "WARNING - " + text);

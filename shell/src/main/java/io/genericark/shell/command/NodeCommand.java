@@ -28,7 +28,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         description = "Shows nodes, changes what they may run, and adds, replaces and removes them.",
-        subcommands = {NodeAddCommand.class, NodeReplaceCommand.class, NodeRemoveCommand.class, NodeSetCommand.class})
+        subcommands = {
+            NodeDrainCommand.class,
+            NodeAddCommand.class,
+            NodeReplaceCommand.class,
+            NodeRemoveCommand.class,
+            NodeSetCommand.class
+        })
 final class NodeCommand {
     private final Ark ark;
 

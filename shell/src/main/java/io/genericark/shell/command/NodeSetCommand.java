@@ -2,6 +2,7 @@ package io.genericark.shell.command;
 
 import io.genericark.core.Command.SetAddress;
 import io.genericark.core.Command.SetSite;
+import io.genericark.core.Message;
 import io.genericark.core.NodeAddress;
 import io.genericark.core.NodeId;
 import io.genericark.shell.session.CommandFailure;
@@ -57,8 +58,11 @@ final class NodeSetCommand implements Callable<Integer> {
             } else {
                 throw new CommandFailure(
                         Exit.USAGE,
-                        "there is no setting '" + word + "' of a node; nothing was changed. Next: ark node set " + node
-                                + " address=ADDRESS, or site=NAME");
+                        Message.of(
+                                "there is no setting '{}' of a node; nothing was changed. Next: ark node set {}"
+                                        + " address=ADDRESS, or site=NAME",
+                                word,
+                                node));
             }
         }
         var submitter = new CommandSubmitter(ark);

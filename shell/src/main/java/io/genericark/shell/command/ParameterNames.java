@@ -7,10 +7,11 @@ import io.genericark.shell.session.CommandFailure;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The parameters of the kit that the line names, as {@code NAME=} and without those that the line has already, for completion; none when
- * the node does not answer.
+ * The parameters of the kit that the line names, as {@code NAME=} and without those that the line has already, and after that their values, for
+ * completion; none when the node does not answer.
  */
 final class ParameterNames implements Iterable<String> {
     private final Ark ark;
@@ -49,9 +50,15 @@ final class ParameterNames implements Iterable<String> {
         return ark.node().kitsFor(kit).kits().stream()
                 .filter(each -> each.name().equals(kit))
                 .flatMap(each -> each.parameters().stream())
-                .map(AdminReply.Parameter::name)
-                .map(name -> name + "=")
-                .filter(name -> before.stream().noneMatch(word -> word.startsWith(name)))
+                .filter(parameter -> before.stream().noneMatch(word -> word.startsWith(parameter.name() + "=")))
+                .flatMap(this::words)
                 .toList();
+    }
+
+    private Stream<String> words(AdminReply.Parameter parameter) {
+        var name = parameter.name() + "=";
+        return ark.begun().startsWith(name) && !parameter.choices().isEmpty()
+                ? parameter.choices().stream().map(name::concat)
+                : Stream.of(name);
     }
 }

@@ -6,6 +6,7 @@ import io.genericark.core.Message;
 import io.genericark.core.Rejection;
 import io.genericark.shell.rehearsal.Rehearsal;
 import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.rehearsal.SwitchoverPlan;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -17,7 +18,6 @@ import java.util.Optional;
 
 /** Shows the effects of commands, and asks before they interrupt service. A plan that cannot happen is a {@link CommandFailure}. */
 final class Plans {
-    private record Plan(List<Step> steps) {}
 
     private final Ark ark;
 
@@ -42,7 +42,7 @@ final class Plans {
                 changes++;
             } else if (refusal.kind() != Rejection.Kind.STALE) {
                 throw new CommandFailure(
-                        refusal.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED, refusal.text());
+                        refusal.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED, refusal.message());
             }
         }
         return changes == 0 ? List.of() : rehearsal.carryOut().steps();
@@ -57,7 +57,10 @@ final class Plans {
     static void requireQuorum(ClusterSnapshot look) {
         if (!look.hasQuorum()) {
             throw new CommandFailure(
-                    Exit.REFUSED, QuorumView.of(look).warning() + " Nothing was done. Next: ark quorum status");
+                    Exit.REFUSED,
+                    Message.of(
+                            "{} Nothing was done. Next: ark quorum status",
+                            QuorumView.of(look).warning()));
         }
     }
 
@@ -67,9 +70,12 @@ final class Plans {
                 && look.peer(move.to()).filter(p -> p.pathsUp() == 0).isPresent()) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    move.to() + " does not answer " + look.report().node()
-                            + " and may be down; nothing was done. Next: ark why " + move.to()
-                            + "; if it runs, repeat the command with --yes");
+                    Message.of(
+                            "{} does not answer {} and may be down; nothing was done. Next: ark why {}; if it runs,"
+                                    + " repeat the command with --yes",
+                            move.to(),
+                            look.report().node(),
+                            move.to()));
         }
     }
 
@@ -80,17 +86,25 @@ final class Plans {
         return rehearsal.state();
     }
 
+    static SwitchoverPlan of(ClusterSnapshot look, Command.Switchover command) {
+        return SwitchoverPlan.of(look.state(), command, steps(look, command));
+    }
+
     /** Prints the plan as the command's result. */
-    int print(ClusterSnapshot look, Command command) {
-        var steps = steps(look, command);
+    int print(ClusterSnapshot look, Command.Switchover command) {
+        var plan = of(look, command);
+        var isEmpty = plan.steps().isEmpty();
         ark.print(
                 () -> ark.banner(look)
-                        + (steps.isEmpty()
+                        + (isEmpty
                                 ? unchanged(look, command)
-                                : PlanText.of(steps, ark.console().page())),
-                () -> Json.document("ark.plan/1", new Plan(steps)),
-                List::of);
-        return steps.isEmpty() ? Exit.OK.code() : Exit.HAS_CHANGES.code();
+                                : PlanText.of(plan.steps(), ark.console().page())),
+                () -> Json.document("ark.plan/1", plan),
+                () -> isEmpty ? List.of() : List.of(plan.id()));
+        if (!isEmpty && ark.format() == Format.TABLE) {
+            ark.tell(Message.of("To carry out exactly this plan: ark apply {}", plan.id()));
+        }
+        return isEmpty ? Exit.OK.code() : Exit.HAS_CHANGES.code();
     }
 
     /** If the command takes something out of service, shows the plan and asks; an exit code if the answer is no. */

@@ -1,5 +1,7 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
+import io.genericark.shell.render.Columns;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
 import io.genericark.shell.session.Console;
@@ -18,11 +20,11 @@ final class ProgressLine {
         page = console.page();
     }
 
-    void show(String text, long waitedMillis) {
+    void show(Message message, long waitedMillis) {
+        var text = console.language().text(message);
         if (live()) {
             var line = text + " (" + DurationText.text(waitedMillis) + ")";
-            var width = page.width() - 1;
-            console.err().print(REWRITE + (line.length() > width ? line.substring(0, width) : line));
+            console.err().print(REWRITE + line.substring(0, Columns.fitting(line, page.width() - 1)));
         } else if (!text.equals(last)) {
             console.err().println(text);
         }

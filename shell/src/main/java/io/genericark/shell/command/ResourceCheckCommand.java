@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest.Inspect;
 import io.genericark.admin.AdminRequest.Inspection;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.session.Exit;
 import java.util.List;
@@ -34,8 +35,10 @@ final class ResourceCheckCommand implements Callable<Integer> {
         var here = look.report().node();
         var owner = look.state().placementOf(tag).owner();
         if (!here.equals(owner)) {
-            ark.tell("checked on " + here + ", but it is " + (owner == null ? "out of service" : "on " + owner)
-                    + "; to ask another node, use --socket");
+            ark.tell(Message.of(
+                    "checked on {}, but it is {}; to ask another node, use --socket",
+                    here,
+                    owner == null ? "out of service" : Message.of("on {}", owner)));
         }
         var seen = ark.node().inspect(new Inspect(tag, deep ? Inspection.DEEP_CHECK : Inspection.QUICK_CHECK));
         ark.print(

@@ -7,6 +7,7 @@ import io.genericark.core.Command.SetColocation;
 import io.genericark.core.Command.SetFailover;
 import io.genericark.core.FailoverPolicy;
 import io.genericark.core.KitCompatibility;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Policy;
 import io.genericark.core.Resource;
@@ -26,8 +27,15 @@ import picocli.CommandLine.Parameters;
 final class ResourceCreateCommand implements Callable<Integer> {
     private final Ark ark;
 
-    @Parameters(paramLabel = "TAG", description = "name of the resource, unique in the cluster")
+    @Parameters(index = "0", paramLabel = "TAG", description = "name of the resource, unique in the cluster")
     private Tag tag = Unset.TAG;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "parameters of its kit. NODE/NAME=VALUE: on that node only")
+    private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
             names = "--kit",
@@ -44,8 +52,8 @@ final class ResourceCreateCommand implements Callable<Integer> {
             names = "--param",
             paramLabel = "NAME=VALUE",
             completionCandidates = ParameterNames.class,
-            description = "a parameter of the kit; may be repeated. NODE/NAME=VALUE: on that node only")
-    private Map<String, String> parameters = new LinkedHashMap<>();
+            description = "the same, as an option; may be repeated")
+    private Map<String, String> named = new LinkedHashMap<>();
 
     @Option(
             names = "--extend",
@@ -67,6 +75,8 @@ final class ResourceCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        parameters = new LinkedHashMap<>(parameters);
+        parameters.putAll(named);
         var found = KitCheck.find(ark.node().kitsToUse(kit), kit);
         var given = NodeParameters.split(parameters);
         KitCheck.complete(found, given);
@@ -98,9 +108,12 @@ final class ResourceCreateCommand implements Callable<Integer> {
     private void tellLongRelease(Resource resource) {
         var millis = resource.policy().releaseMillis();
         if (millis > 0 && !policy.containsKey("release")) {
-            ark.tell("note: with this kit a release of " + tag + " may take " + Durations.text(millis)
-                    + ", and after a failover the next node waits for it. To change that: ark resource set " + tag
-                    + " --policy release=TIME");
+            ark.tell(Message.of(
+                    "note: with this kit a release of {} may take {}, and after a failover the next node waits"
+                            + " for it. To change that: ark resource set {} --policy release=TIME",
+                    tag,
+                    Durations.text(millis),
+                    tag));
         }
     }
 
@@ -115,11 +128,14 @@ final class ResourceCreateCommand implements Callable<Integer> {
                 .filter(n -> known.priorities().containsKey(new NodeId(n)))
                 .toList();
         if (!missing.isEmpty() && resource.kit().indexOf(':') < 0) {
-            ark.tell("warning: kit " + row.kit() + " is not installed on " + String.join(" ", missing) + ", so "
-                    + resource.tag() + " cannot run there. Next"
-                    + (LocalKits.isArchive(Path.of(kit.source()))
+            ark.tell(Message.of(
+                    "warning: kit {} is not installed on {}, so {} cannot run there. Next{}",
+                    row.kit(),
+                    String.join(" ", missing),
+                    resource.tag(),
+                    LocalKits.isArchive(Path.of(kit.source()))
                             ? ", on each of these nodes: ark plugin install FILE"
-                            : ": ark kit push " + row.kit()));
+                            : Message.of(": ark kit push {}", row.kit())));
         }
     }
 

@@ -31,14 +31,23 @@ final class ResourceSetCommand implements Callable<Integer> {
 
     @Parameters(
             index = "1..*",
+            completionCandidates = ParameterNames.class,
             paramLabel = "NAME=VALUE",
             description = "parameters of its kit. NODE/NAME=VALUE: on that node only")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
-    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "the same, as 'resource create' takes them")
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "the same, as an option; may be repeated")
     private Map<String, String> named = new LinkedHashMap<>();
 
-    @Option(names = "--policy", paramLabel = "NAME=VALUE", description = PolicyWords.KNOWN)
+    @Option(
+            names = "--policy",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = PolicyNames.class,
+            description = PolicyWords.KNOWN)
     private Map<String, String> policy = new LinkedHashMap<>();
 
     @Option(

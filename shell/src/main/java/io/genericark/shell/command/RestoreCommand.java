@@ -2,6 +2,7 @@ package io.genericark.shell.command;
 
 import io.genericark.core.Command.Restore;
 import io.genericark.core.KitOverride;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.view.Progress;
@@ -38,8 +39,10 @@ final class RestoreCommand implements Callable<Integer> {
         var code = new CommandSubmitter(ark)
                 .service(new Restore(tag, on, overlook), wait, look -> Progress.toService(look, tag, on));
         if (ark.node().look().state().placementOf(tag).restoredWith().containsKey(tag)) {
-            ark.tell("note: " + tag + " was in service already, and keeps its old parameters. Next: ark resource set "
-                    + tag + " --now");
+            ark.tell(Message.of(
+                    "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
+                    tag,
+                    tag));
         }
         return code;
     }

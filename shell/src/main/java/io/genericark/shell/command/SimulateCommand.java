@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.rehearsal.Simulations;
@@ -50,8 +51,9 @@ final class SimulateCommand {
         if (all.size() != one.size() + other.size() || !all.equals(look.state().voters())) {
             throw new CommandFailure(
                     Exit.USAGE,
-                    "each node must be in exactly one of the two groups; the nodes are "
-                            + look.state().voters());
+                    Message.of(
+                            "each node must be in exactly one of the two groups; the nodes are {}",
+                            look.state().voters()));
         }
         return print(look, Simulations.partition(look.state(), one, other, look.nowMillis()));
     }

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.render.PlacesText;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.session.CommandFailure;
@@ -56,7 +57,7 @@ final class StatusCommand implements Callable<Integer> {
         return show("").code();
     }
 
-    private Exit show(String before) {
+    private Exit show(String before) throws InterruptedException {
         ClusterSnapshot look;
         try {
             look = ark.node().look();
@@ -65,10 +66,10 @@ final class StatusCommand implements Callable<Integer> {
                 throw unreachable;
             }
             ark.console().out().print(before);
-            ark.tell("ark: " + unreachable.getMessage());
+            ark.tell(Message.of("ark: {}", unreachable.message()));
             return unreachable.exit();
         }
-        var status = StatusView.of(look);
+        var status = StatusView.of(look.withChecks(ark.node().checksElsewhere(look)));
         ark.print(
                 () -> before + text(look, status),
                 () -> Json.document("ark.status/1", status),

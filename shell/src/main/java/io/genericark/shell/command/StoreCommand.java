@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.core.ClusterStore;
 import io.genericark.core.Command.ChooseStore;
 import io.genericark.core.Command.RemoveStore;
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.StoreChangeView;
@@ -35,7 +36,9 @@ final class StoreCommand {
         if (present != null) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "the store " + present.place() + " votes already. Next: to replace or move it: ark store renew");
+                    Message.of(
+                            "the store {} votes already. Next: to replace or move it: ark store renew",
+                            present.place()));
         }
         return choose(address, wait);
     }

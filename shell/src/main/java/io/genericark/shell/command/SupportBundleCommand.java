@@ -6,6 +6,7 @@ import io.genericark.codec.Codec;
 import io.genericark.config.ArkConfig;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigRefusedException;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.logging.LineFormats;
 import io.genericark.logging.RecentLines;
@@ -110,7 +111,7 @@ final class SupportBundleCommand implements Callable<Integer> {
                 () -> Json.document("ark.support-bundle/1", written),
                 () -> List.of(written.file()));
         byReason(written.missing())
-                .forEach((why, parts) -> ark.tell("note: missing: " + String.join(", ", parts) + ": " + why));
+                .forEach((why, parts) -> ark.tell(Message.of("note: missing: {}: {}", String.join(", ", parts), why)));
         ark.tell(
                 "Passwords, keys and tokens that ark recognizes were removed. Look through the file before you send it.");
         return Exit.OK.code();
@@ -160,12 +161,15 @@ final class SupportBundleCommand implements Callable<Integer> {
                     target.toAbsolutePath().toString(), Files.size(target), bundle.parts(), bundle.missing());
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailure(
-                    Exit.USAGE, target + " already exists and is not overwritten. Next: choose another file");
+                    Exit.USAGE,
+                    Message.of("{} already exists and is not overwritten. Next: choose another file", target));
         } catch (IOException e) {
             throw new CommandFailure(
                     Exit.FAILED,
-                    target + " was not written: " + e
-                            + ". Next: choose a file in a directory with free space that you may write to");
+                    Message.of(
+                            "{} was not written: {}. Next: choose a file in a directory with free space that you may write to",
+                            target,
+                            e));
         } finally {
             if (created && !done) {
                 target.toFile().delete(); // half a bundle would mislead

@@ -51,7 +51,7 @@ final class SwitchoverCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var command = new Switchover(tag, to, reason, force ? KitOverride.KITS : KitOverride.NOTHING);
         if (plan) {
-            return new Plans(ark).print(ark.node().look(), command);
+            return new Plans(ark).print(ark.node().look(), new Switchover(tag, to, "", command.overlook()));
         }
         if (!yes) {
             var refused = new Plans(ark).confirm(ark.node().look(), command);

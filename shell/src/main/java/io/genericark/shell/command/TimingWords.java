@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.config.TimingConfig.Profile;
+import io.genericark.core.Message;
 import io.genericark.core.Timing;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -68,6 +69,6 @@ final class TimingWords {
     }
 
     private static CommandFailure wrong(String what) {
-        return new CommandFailure(Exit.USAGE, what + "; nothing was changed. Next: give " + KNOWN);
+        return new CommandFailure(Exit.USAGE, Message.of("{}; nothing was changed. Next: give {}", what, KNOWN));
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -21,10 +22,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
  *
  * @param advice a line that says what to type instead
  */
-record UsageProblem(String text, String advice) {
+record UsageProblem(Message text, Message advice) {
     static UsageProblem of(ParameterException e) {
         var command = e.getCommandLine().getCommandSpec();
-        var usage = "Next: " + usage(command);
+        var usage = Message.of("Next: {}", usage(command));
         if (e instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             return unmatched(unmatched, command);
@@ -35,20 +36,23 @@ record UsageProblem(String text, String advice) {
                     .map(UsageProblem::label)
                     .toList();
             return new UsageProblem(
-                    String.join(" and ", names) + (names.size() == 1 ? " is" : " are") + " missing", usage);
+                    Message.of(names.size() == 1 ? "{} is missing" : "{} are missing", String.join(" and ", names)),
+                    usage);
         }
         if (e instanceof OverwrittenOptionException twice) {
-            return new UsageProblem(name(twice.getOverwritten()) + " is given twice", usage);
+            return new UsageProblem(Message.of("{} is given twice", name(twice.getOverwritten())), usage);
         }
         if (e.getArgSpec() != null && e.getValue() != null) {
             return new UsageProblem(value(e, e.getArgSpec(), e.getValue()), usage);
         }
         return isWithoutCommand(e, command)
                 ? new UsageProblem(
-                        command.qualifiedName() + " needs a command: "
-                                + String.join(", ", command.subcommands().keySet()),
+                        Message.of(
+                                "{} needs a command: {}",
+                                command.qualifiedName(),
+                                String.join(", ", command.subcommands().keySet())),
                         help(command))
-                : new UsageProblem(message(e), usage);
+                : new UsageProblem(Message.of(message(e)), usage);
     }
 
     /** picocli has no type of its own for this. */
@@ -62,43 +66,53 @@ record UsageProblem(String text, String advice) {
         var near = e.getSuggestions();
         if (e.isUnknownOption()) {
             return new UsageProblem(
-                    command.qualifiedName() + " has no option " + word,
-                    near.isEmpty() ? help(command) : "Did you mean: " + String.join(" or ", near) + "?");
+                    Message.of("{} has no option {}", command.qualifiedName(), word),
+                    near.isEmpty() ? help(command) : Message.of("Did you mean: {}?", String.join(" or ", near)));
         }
         if (command.subcommands().isEmpty()) {
-            return new UsageProblem("'" + word + "' is one argument too many", "Next: " + usage(command));
+            return new UsageProblem(
+                    Message.of("'{}' is one argument too many", word), Message.of("Next: {}", usage(command)));
         }
         var ofShell = ShellCommand.of(word);
         if (command.parent() == null && ofShell.isPresent()) {
-            return new UsageProblem(word + " is a command of the interactive shell", "Next: ark");
+            return new UsageProblem(
+                    Message.of("{} is a command of the interactive shell", word), Message.of("Next: ark"));
         }
         return new UsageProblem(
-                "there is no command '" + word + "' in " + command.qualifiedName(),
+                Message.of("there is no command '{}' in {}", word, command.qualifiedName()),
                 near.isEmpty()
                         ? help(command)
-                        : "Did you mean: " + command.qualifiedName() + " " + near.getFirst() + "?");
+                        : Message.of("Did you mean: {} {}?", command.qualifiedName(), near.getFirst()));
     }
 
-    private static String value(ParameterException e, ArgSpec argument, String given) {
+    private static Message value(ParameterException e, ArgSpec argument, String given) {
         if (argument.typeInfo().isMap() && given.indexOf('=') < 0) {
             var example = name(argument).equals("--policy") ? "failures=2" : "port=8080";
             return argument.isOption()
-                    ? name(argument) + " needs " + argument.paramLabel() + ", such as " + name(argument) + " " + example
-                            + "; you gave '" + given + "'"
-                    : "'" + given + "' is not " + argument.paramLabel() + ", such as " + example;
+                    ? Message.of(
+                            "{} needs {}, such as {} {}; you gave '{}'",
+                            name(argument),
+                            argument.paramLabel(),
+                            name(argument),
+                            example,
+                            given)
+                    : Message.of("'{}' is not {}, such as {}", given, argument.paramLabel(), example);
         }
         if (argument.type().isEnum()) {
-            return name(argument) + " must be "
-                    + oneOf(Objects.requireNonNull(argument.type().getEnumConstants())) + ", not '" + given + "'";
+            return Message.of(
+                    "{} must be {}, not '{}'",
+                    name(argument),
+                    oneOf(Objects.requireNonNull(argument.type().getEnumConstants())),
+                    given);
         }
-        return name(argument) + ": " + message(Objects.requireNonNullElse(e.getCause(), e));
+        return Message.of("{}: {}", name(argument), message(Objects.requireNonNullElse(e.getCause(), e)));
     }
 
-    private static String oneOf(Object[] constants) {
+    private static Message oneOf(Object[] constants) {
         var words = Arrays.stream(constants)
                 .map(each -> each.toString().toLowerCase(Locale.ROOT))
                 .toList();
-        return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
+        return Message.of("{} or {}", String.join(", ", words.subList(0, words.size() - 1)), words.getLast());
     }
 
     /** How to write the command: its arguments, and the options that it needs. */
@@ -133,8 +147,8 @@ record UsageProblem(String text, String advice) {
         return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
     }
 
-    private static String help(CommandSpec command) {
-        return "Next: " + command.qualifiedName() + " --help";
+    private static Message help(CommandSpec command) {
+        return Message.of("Next: {} --help", command.qualifiedName());
     }
 
     private static String message(Throwable e) {

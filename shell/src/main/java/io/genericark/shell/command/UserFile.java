@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.text.TextFile;
@@ -16,14 +17,14 @@ final class UserFile {
     static String read(Path file) throws UnknownEncodingException {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new CommandFailure(
-                    Exit.NOT_FOUND, "cannot read " + file + ". Check that it is a file that you may read");
+                    Exit.NOT_FOUND, Message.of("cannot read {}. Check that it is a file that you may read", file));
         }
         try {
             return TextFile.read(file);
         } catch (UnknownEncodingException e) {
             throw e;
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, "cannot read " + file + ": " + e);
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot read {}: {}", file, e));
         }
     }
 }

@@ -12,7 +12,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "vip",
         description = "Shows where virtual IP addresses are routed, and rehearses moving them.",
-        subcommands = {VipTraceCommand.class, VipPlanCommand.class, VipVerifyCommand.class, VipSnapshotCommand.class})
+        subcommands = {
+            VipTraceCommand.class,
+            VipPlanCommand.class,
+            VipVerifyCommand.class,
+            VipRepairCommand.class,
+            VipSnapshotCommand.class
+        })
 final class VipCommand {
     private static final String PARAMETER = "vip";
 

@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.KitCompatibility;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.crossregion.plan.Scope;
 import io.genericark.crossregion.plan.Scope.Missing;
@@ -67,6 +68,13 @@ final class VipOptions {
             description = "do not change these tables")
     private Set<String> exclude = new LinkedHashSet<>();
 
+    /** The VIPs of a resource, where they are. */
+    static VipOptions of(Tag tag) {
+        var options = new VipOptions();
+        options.tag = tag;
+        return options;
+    }
+
     /** Whether a move is asked for, not only the present state. */
     boolean isMove() {
         return to != null;
@@ -92,7 +100,7 @@ final class VipOptions {
             }
             throw new CommandFailure(Exit.USAGE, "give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
         } catch (UnreadableSnapshotException e) {
-            throw new CommandFailure(Exit.FAILED, (file == null ? tag : file) + ": " + e.getMessage());
+            throw new CommandFailure(Exit.FAILED, Message.of("{}: {}", file == null ? tag : file, e.getMessage()));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(Exit.NOT_FOUND, String.valueOf(e.getMessage()));
         }
@@ -107,7 +115,7 @@ final class VipOptions {
         } catch (UnknownEncodingException e) {
             throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.NOT_FOUND, from + " cannot be read: " + e);
+            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{} cannot be read: {}", from, e));
         }
     }
 
@@ -116,15 +124,20 @@ final class VipOptions {
         if (!canRehearse(look, of)) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    "cannot rehearse " + of + ": that needs the kit " + KIT + ", and it has "
-                            + Found.resource(look, of).kit()
-                            + ". Next, on the node that should have it: ark resource plan " + of
-                            + ", or: ark vip trace " + of);
+                    Message.of(
+                            "cannot rehearse {}: that needs the kit {}, and it has {}. Next, on the node that should"
+                                    + " have it: ark resource plan {}, or: ark vip trace {}",
+                            of,
+                            KIT,
+                            Found.resource(look, of).kit(),
+                            of,
+                            of));
         }
         var owner = look.state().placementOf(of).owner();
         var node = to != null ? to : owner != null ? owner.value() : "";
         if (node.isEmpty()) {
-            throw new CommandFailure(Exit.REFUSED, of + " is not in service on any node. Next: add --to NODE");
+            throw new CommandFailure(
+                    Exit.REFUSED, Message.of("{} is not in service on any node. Next: add --to NODE", of));
         }
         return rehearsal(Inspections.snapshot(ark, look, of), node);
     }

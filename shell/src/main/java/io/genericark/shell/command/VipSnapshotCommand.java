@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -54,13 +55,15 @@ final class VipSnapshotCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CommandFailure(
                     Exit.FAILED,
-                    file + " was not written: " + e
-                            + ". Next: choose a file in an existing directory that you may write to");
+                    Message.of(
+                            "{} was not written: {}. Next: choose a file in an existing directory that you may write to",
+                            file,
+                            e));
         }
     }
 
     private CommandFailure taken() {
         return new CommandFailure(
-                Exit.USAGE, file + " already exists and is not overwritten. Next: choose another file");
+                Exit.USAGE, Message.of("{} already exists and is not overwritten. Next: choose another file", file));
     }
 }

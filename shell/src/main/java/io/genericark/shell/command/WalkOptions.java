@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.aws.CidrBlock;
+import io.genericark.core.Message;
 import io.genericark.crossregion.topology.PortRange;
 import io.genericark.crossregion.walk.Clients;
 import io.genericark.crossregion.walk.Walk;
@@ -54,11 +55,12 @@ final class WalkOptions {
             if (!known.contains(name)) {
                 throw new CommandFailure(
                         Exit.NOT_FOUND,
-                        "no client is in " + name + ". Next: run this without --from, to see all sources");
+                        Message.of("no client is in {}. Next: run this without --from, to see all sources", name));
             }
         }
         if (!blocks.isEmpty() && walks.stream().allMatch(walk -> walk.ways().isEmpty())) {
-            throw new CommandFailure(Exit.USAGE, "--from: no VIP has the address family of " + blocks.getFirst());
+            throw new CommandFailure(
+                    Exit.USAGE, Message.of("--from: no VIP has the address family of {}", blocks.getFirst()));
         }
         return names.isEmpty()
                 ? walks
@@ -73,7 +75,7 @@ final class WalkOptions {
         try {
             return texts.map(parser).toList();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.USAGE, option + ": " + e.getMessage());
+            throw new CommandFailure(Exit.USAGE, Message.of("{}: {}", option, e.getMessage()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.render.WhyText;
@@ -44,6 +45,6 @@ final class WhyCommand implements Callable<Integer> {
         }
         throw new CommandFailure(
                 Exit.NOT_FOUND,
-                "there is no resource and no node " + name + ". Next: ark resource list, ark node list");
+                Message.of("there is no resource and no node {}. Next: ark resource list, ark node list", name));
     }
 }

@@ -6,6 +6,7 @@ import io.genericark.core.ClusterState;
 import io.genericark.core.Command;
 import io.genericark.core.Hierarchies;
 import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Phase;
 import io.genericark.core.Placement;
@@ -54,7 +55,7 @@ public final class Rehearsal {
 
     /** Applies a command, and notes what the cluster decides. */
     public Rehearsal submit(Command command) {
-        apply(command).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.text())));
+        apply(command).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.message())));
         return this;
     }
 
@@ -106,12 +107,12 @@ public final class Rehearsal {
         say(reached.inService() ? Step.Kind.RESTORE : Step.Kind.REMOVE, owner, tag);
         var events = apply(new Command.Report(owner, placement.incarnation(), placement.epoch(), tag, reached, ""));
         // the first event only repeats the report
-        events.stream().skip(1).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.text())));
+        events.stream().skip(1).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.message())));
     }
 
     private void say(Step.Kind kind, NodeId owner, Tag tag) {
-        var verb = kind == Step.Kind.RESTORE ? " restores " : " removes ";
-        steps.add(new Step(kind, owner + verb + tag));
+        steps.add(
+                new Step(kind, Message.of(kind == Step.Kind.RESTORE ? "{} restores {}" : "{} removes {}", owner, tag)));
     }
 
     private List<ClusterEvent> apply(Command command) {

@@ -7,6 +7,7 @@ import io.genericark.core.Command.GiveUp;
 import io.genericark.core.Command.Suspect;
 import io.genericark.core.Hierarchies;
 import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Phase;
 import io.genericark.core.Suspicion;
@@ -39,7 +40,7 @@ public final class Simulations {
         var rehearsal = new Rehearsal(state, atMillis);
         if (owner == null || placement.phase() != Phase.PLACED) {
             return rehearsal
-                    .note(new Step(Step.Kind.DECIDED, tag + " is not in service; nothing would happen"))
+                    .note(new Step(Step.Kind.DECIDED, Message.of("{} is not in service; nothing would happen", tag)))
                     .steps();
         }
         return rehearsal
@@ -86,24 +87,33 @@ public final class Simulations {
                 .toList();
         rehearsal.note(new Step(
                 Step.Kind.LET_GO,
-                node + " reaches no majority: its lease ends within "
-                        + state.timing().leaseMillis() + " ms, and it stops acting within "
-                        + state.timing().fenceMillis() + " ms more"
-                        + (held.isEmpty() ? "" : "; it releases " + Names.of(held))));
+                Message.of(
+                        "{} reaches no majority: its lease ends within {} ms, and it stops acting within {} ms more{}",
+                        node,
+                        state.timing().leaseMillis(),
+                        state.timing().fenceMillis(),
+                        held.isEmpty() ? "" : Message.of("; it releases {}", Names.of(held)))));
     }
 
     private static void split(Rehearsal rehearsal, ClusterState state, SortedSet<NodeId> rest, SortedSet<NodeId> gone) {
         if (rest.size() < state.majority()) {
             rehearsal.note(new Step(
                     Step.Kind.DECIDED,
-                    "NO QUORUM: " + rest.size() + " of " + state.nodes().size() + " voters left (" + Names.of(rest)
-                            + "), " + state.majority() + " needed; nothing is decided, and nothing is placed"));
+                    Message.of(
+                            "NO QUORUM: {} of {} voters left ({}), {} needed; nothing is decided, and nothing is placed",
+                            rest.size(),
+                            state.nodes().size(),
+                            Names.of(rest),
+                            state.majority())));
             return;
         }
         rehearsal.note(new Step(
                 Step.Kind.DECIDED,
-                "after " + state.timing().promiseNanos() / NANOS_PER_MILLI + " ms without acknowledgement, "
-                        + Names.of(rest) + " may suspect " + Names.of(gone)));
+                Message.of(
+                        "after {} ms without acknowledgement, {} may suspect {}",
+                        state.timing().promiseNanos() / NANOS_PER_MILLI,
+                        Names.of(rest),
+                        Names.of(gone))));
         for (var target : gone) {
             for (var author : rest) {
                 suspect(rehearsal, author, target);

@@ -1,7 +1,9 @@
 package io.genericark.shell.rehearsal;
 
+import io.genericark.core.Message;
+
 /** One step that would happen. */
-public record Step(Kind kind, String text) {
+public record Step(Kind kind, Message text) {
     /** What kind of step it is, and who takes it. */
     public enum Kind {
         /** The cluster decides. */

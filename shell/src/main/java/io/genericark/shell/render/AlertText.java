@@ -42,8 +42,8 @@ public final class AlertText {
             return "";
         }
         var table = new Table(title, "TO", "ALERT");
-        letters.forEach(each ->
-                table.row(cell(DurationText.ago(each.millisAgo())), cell(each.destination()), cell(each.text())));
+        letters.forEach(each -> table.row(
+                cell(page.say(DurationText.ago(each.millisAgo()))), cell(each.destination()), cell(each.text())));
         return "\n" + table.text(page);
     }
 

@@ -1,6 +1,7 @@
 package io.genericark.shell.render;
 
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.shell.render.Paint.Tone;
 import java.time.Instant;
@@ -20,7 +21,11 @@ public final class EventText {
     public String line(ClusterEvent event) {
         var mark = event.severity() == Severity.INFO ? "  " : "! ";
         var before = times.format(Instant.ofEpochMilli(event.atMillis())) + "  " + mark;
-        return before + page.painted(tone(event.severity()), Printable.of(event.text() + by(event)), before.length());
+        return before
+                + page.painted(
+                        tone(event.severity()),
+                        Printable.of(page.say(by(event.message(), event.by()))),
+                        before.length());
     }
 
     static Tone tone(Severity severity) {
@@ -31,7 +36,7 @@ public final class EventText {
         };
     }
 
-    private static String by(ClusterEvent event) {
-        return event.by().isEmpty() ? "" : " (by " + event.by() + ")";
+    static Message by(Message what, String administrator) {
+        return administrator.isEmpty() ? what : Message.of("{} (by {})", what, administrator);
     }
 }

@@ -30,7 +30,7 @@ public final class HistoryText {
                     Table.cell(time(row.atMillis())),
                     Table.cell(row.tookMillis() == 0 ? "" : seconds(row.tookMillis())),
                     Table.cell(Printable.of(row.by())),
-                    Table.cell(Printable.of(row.text()), tone(row)));
+                    Table.cell(Printable.of(page.say(row.text())), tone(row)));
         }
         var text = new StringBuilder(history.operations().isEmpty() ? "no operations\n" : table.text(page));
         history.gaps().forEach(gap -> text.append(gap(gap)));
@@ -39,7 +39,7 @@ public final class HistoryText {
 
     public String one(OperationView shown) {
         var row = shown.operation();
-        var text = new StringBuilder(page.painted(tone(row), row.id() + ": " + Printable.of(row.text()), 0));
+        var text = new StringBuilder(page.painted(tone(row), row.id() + ": " + Printable.of(page.say(row.text())), 0));
         text.append("  ").append(time(row.atMillis()));
         text.append(
                 row.tookMillis() == 0 ? "" : (row.isOpen() ? ", goes on for " : ", took ") + seconds(row.tookMillis()));
@@ -61,8 +61,8 @@ public final class HistoryText {
     private String step(OperationView.Step step) {
         var mark = step.severity() == Severity.INFO ? "  " : "! ";
         var before = String.format(Locale.ROOT, "%+10.3f  ", step.afterMillis() / 1e3) + mark;
-        var by = step.by().isEmpty() ? "" : " (by " + step.by() + ")";
-        return before + page.painted(EventText.tone(step.severity()), Printable.of(step.text() + by), before.length());
+        var text = page.say(EventText.by(step.text(), step.by()));
+        return before + page.painted(EventText.tone(step.severity()), Printable.of(text), before.length());
     }
 
     private String gap(HistoryGap gap) {
@@ -81,7 +81,7 @@ public final class HistoryText {
     }
 
     /** {@code 0.310s}, {@code 12.4s}, {@code 1h 32m}. */
-    private static String seconds(long millis) {
+    static String seconds(long millis) {
         var minutes = millis / 60_000;
         if (minutes >= 60) {
             return minutes / 60 + "h " + minutes % 60 + "m";

@@ -1,11 +1,14 @@
 package io.genericark.shell.render;
 
+import io.genericark.core.Message;
 import io.genericark.shell.render.Paint.Tone;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The width and style that text is written for. */
-public record Page(int width, Paint paint, Branches branches) {
+/** The width, style and language that text is written for. */
+public record Page(int width, Paint paint, Branches branches, Language language) {
+    /** No line of Japanese begins with one of these. */
+    private static final String CLOSING = "、。）」ーっゃゅょッャュョ";
     /** Text is never wrapped narrower than this. */
     private static final int LEAST_TEXT = 20;
 
@@ -16,6 +19,23 @@ public record Page(int width, Paint paint, Branches branches) {
 
     /** No terminal: no colour, no wrapping. */
     public static final Page PLAIN = new Page(UNLIMITED, Paint.NONE, Branches.ASCII);
+
+    /** In English. */
+    public Page(int width, Paint paint, Branches branches) {
+        this(width, paint, branches, Language.ENGLISH);
+    }
+
+    public Page in(Language other) {
+        return new Page(width, paint, branches, other);
+    }
+
+    String say(Message message) {
+        return language.text(message);
+    }
+
+    String say(String template, Object... values) {
+        return language.text(template, values);
+    }
 
     /** Empties the terminal before new text; nothing where there is no colour, and so no terminal that could. */
     public String clear() {
@@ -41,19 +61,37 @@ public record Page(int width, Paint paint, Branches branches) {
         var room = Math.max(LEAST_TEXT, first);
         var pieces = new ArrayList<String>();
         var rest = text;
-        while (rest.length() > room) {
-            var space = rest.lastIndexOf(' ', room);
-            if (rest.substring(0, Math.max(0, space)).isBlank()) {
-                space = rest.indexOf(' ', room);
-            }
-            if (space < 0) {
-                break;
-            }
-            pieces.add(rest.substring(0, space).stripTrailing());
-            rest = rest.substring(space).strip();
+        for (var end = endOfLine(rest, room); end < rest.length(); end = endOfLine(rest, room)) {
+            pieces.add(rest.substring(0, end).stripTrailing());
+            rest = rest.substring(end).strip();
             room = Math.max(LEAST_TEXT, others);
         }
         pieces.add(rest);
         return pieces;
+    }
+
+    /** The last break that fits; after a word that is too long, the first one. */
+    private static int endOfLine(String text, int room) {
+        var fitting = Columns.fitting(text, room);
+        if (fitting == text.length()) {
+            return fitting;
+        }
+        var end = fitting;
+        while (end > 0 && !isBreak(text, end)) {
+            end--;
+        }
+        if (text.substring(0, end).isBlank()) {
+            end = fitting;
+            while (end < text.length() && !isBreak(text, end)) {
+                end++;
+            }
+        }
+        return end;
+    }
+
+    /** Japanese has no spaces between words. */
+    private static boolean isBreak(String text, int before) {
+        var next = text.charAt(before);
+        return next == ' ' || (Columns.isWide(next) && CLOSING.indexOf(next) < 0);
     }
 }

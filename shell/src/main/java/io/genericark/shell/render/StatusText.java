@@ -27,9 +27,7 @@ public final class StatusText {
 
     public String text() {
         if (status.cluster().isEmpty()) {
-            var text = new StringBuilder(paint.apply(Tone.BAD, "NO CLUSTER"))
-                    .append(" on ")
-                    .append(status.node());
+            var text = new StringBuilder(page.say("{} on {}", heading(), status.node()));
             status.problems()
                     .forEach(p -> text.append('\n').append(problem(p, page).stripTrailing()));
             return text.append('\n').toString();
@@ -45,34 +43,38 @@ public final class StatusText {
         if (!status.fencing().isEmpty()) {
             text.append(page.painted(Tone.PLAIN, status.fencing(), 0));
         }
-        text.append(status.resources().isEmpty() ? "no resources yet; create one: ark resource create\n" : resources());
+        text.append(
+                status.resources().isEmpty()
+                        ? page.say("no resources yet; create one: ark resource create") + "\n"
+                        : resources());
         status.problems().forEach(p -> text.append(problem(p, page)));
         return text.toString();
     }
 
     public String heading() {
         if (status.cluster().isEmpty()) {
-            return paint.apply(Tone.BAD, "NO CLUSTER");
+            return paint.apply(Tone.BAD, page.say("NO CLUSTER"));
         }
-        return "Cluster " + status.cluster() + "   " + quorum() + "   epoch " + status.epoch() + "   " + health();
+        return page.say("Cluster {}   {}   epoch {}   {}", status.cluster(), quorum(), status.epoch(), health());
     }
 
     private String quorum() {
         var quorum = status.quorum();
         return quorum.isReached()
-                ? "quorum " + quorum.reached() + " of " + quorum.voters()
+                ? page.say("quorum {} of {}", quorum.reached(), quorum.voters())
                 : paint.apply(
                         Tone.BAD,
-                        "NO QUORUM (" + quorum.reached() + " of " + quorum.voters() + ", needs " + quorum.needed()
-                                + ")");
+                        page.say("NO QUORUM ({} of {}, needs {})", quorum.reached(), quorum.voters(), quorum.needed()));
     }
 
     private String health() {
         var count = status.problems().size();
         return switch (status.health()) {
-            case OK -> paint.apply(Tone.GOOD, "ok");
-            case DEGRADED -> paint.apply(Tone.WARNING, "degraded: " + count + (count == 1 ? " problem" : " problems"));
-            case NO_QUORUM -> paint.apply(Tone.BAD, "data may be out of date");
+            case OK -> paint.apply(Tone.GOOD, page.say("ok"));
+            case DEGRADED ->
+                paint.apply(
+                        Tone.WARNING, page.say(count == 1 ? "degraded: {} problem" : "degraded: {} problems", count));
+            case NO_QUORUM -> paint.apply(Tone.BAD, page.say("data may be out of date"));
         };
     }
 
@@ -84,13 +86,13 @@ public final class StatusText {
         for (var node : status.nodes()) {
             var row = new ArrayList<Table.Cell>();
             row.add(cell(node.node()));
-            row.add(cell(sure(node.state()), tone(node)));
+            row.add(cell(sure(page.say(node.state())), tone(node)));
             row.add(cell(node.role()));
             if (hasSites) {
                 row.add(cell(node.site().isEmpty() ? "-" : node.site()));
             }
             row.add(cell(node.version().isEmpty() ? "-" : node.version()));
-            row.add(cell(DurationText.ago(node.heardMillisAgo())));
+            row.add(cell(page.say(DurationText.ago(node.heardMillisAgo()))));
             row.add(cell(paths(node)));
             row.add(cell(node.inService().isEmpty() ? "-" : sure(String.join(" ", node.inService()))));
             table.row(row.toArray(Table.Cell[]::new));
@@ -139,19 +141,18 @@ public final class StatusText {
         };
     }
 
-    private static String check(ResourceRow resource) {
-        // only the owner knows when it checked
+    private String check(ResourceRow resource) {
         return resource.on().isEmpty() || resource.checkedMillisAgo() < 0
                 ? "-"
-                : DurationText.ago(resource.checkedMillisAgo());
+                : page.say(DurationText.ago(resource.checkedMillisAgo()));
     }
 
-    private static String note(ResourceRow resource) {
-        var maintenance = resource.monitoring().equals("MAINTENANCE") ? "in maintenance: not checked" : "";
-        var running = resource.running().isEmpty() ? "" : resource.running() + " runs";
+    private String note(ResourceRow resource) {
+        var maintenance = resource.monitoring().equals("MAINTENANCE") ? page.say("in maintenance: not checked") : "";
+        var running = resource.running().isEmpty() ? "" : page.say("{} runs", resource.running());
         return String.join(
                 "; ",
-                Stream.of(resource.doing(), running, maintenance, resource.note())
+                Stream.of(page.say(resource.doing()), running, maintenance, resource.note())
                         .filter(s -> !s.isEmpty())
                         .toList());
     }
@@ -164,6 +165,6 @@ public final class StatusText {
     /** A line that says what is wrong and what to type. */
     public static String problem(Problem problem, Page page) {
         return page.paint().apply(problem.severity() == Severity.ERROR ? Tone.BAD : Tone.WARNING, "!") + " "
-                + page.painted(Tone.PLAIN, problem.sentence(), 2);
+                + page.painted(Tone.PLAIN, page.say(problem.message()), 2);
     }
 }

@@ -37,17 +37,23 @@ public final class Table {
     }
 
     public String text(Page page) {
-        var widths = widths();
+        var shown = new ArrayList<>(rows);
+        shown.set(
+                0,
+                rows.getFirst().stream()
+                        .map(heading -> cell(page.say(heading.text()), heading.tone()))
+                        .toList());
+        var widths = widths(shown);
         var text = new StringBuilder();
-        rows.forEach(row -> text.append(row(row, widths, page)));
+        shown.forEach(row -> text.append(row(row, widths, page)));
         return text.toString();
     }
 
-    private int[] widths() {
+    private static int[] widths(List<List<Cell>> rows) {
         var widths = new int[rows.getFirst().size()];
         for (var row : rows) {
             for (var i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).text().length());
+                widths[i] = Math.max(widths[i], Columns.of(row.get(i).text()));
             }
         }
         return widths;
@@ -59,12 +65,12 @@ public final class Table {
         for (var i = 0; i < widths.length - 1; i++) {
             var cell = row.get(i);
             before.append(page.paint().apply(cell.tone(), cell.text()));
-            before.append(" ".repeat(widths[i] - cell.text().length())).append(GAP);
+            before.append(" ".repeat(widths[i] - Columns.of(cell.text()))).append(GAP);
             column += widths[i] + GAP.length();
         }
         var last = row.getLast();
         var room = page.width() - column;
-        if (last.text().length() <= room) {
+        if (Columns.of(last.text()) <= room) {
             return (before + page.paint().apply(last.tone(), last.text())).stripTrailing() + "\n";
         }
         return room < LEAST_LAST

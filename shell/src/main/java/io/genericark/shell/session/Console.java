@@ -1,5 +1,6 @@
 package io.genericark.shell.session;
 
+import io.genericark.shell.render.Language;
 import io.genericark.shell.render.Page;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -12,7 +13,16 @@ import java.util.function.UnaryOperator;
  * @param pages the current page: a terminal may have been resized
  * @param person answers questions
  */
-public record Console(PrintWriter out, PrintWriter err, Supplier<Page> pages, Person person, Time time) {
+public record Console(
+        PrintWriter out, PrintWriter err, Supplier<Page> pages, Person person, Time time, Language language) {
+    /** In English. */
+    public Console(PrintWriter out, PrintWriter err, Supplier<Page> pages, Person person, Time time) {
+        this(out, err, pages, person, time, Language.ENGLISH);
+    }
+
+    public Console in(Language other) {
+        return new Console(out, err, pages, person, time, other);
+    }
     /** Answers questions, if there is a terminal. */
     public interface Person {
         /** No terminal. */
@@ -33,11 +43,11 @@ public record Console(PrintWriter out, PrintWriter err, Supplier<Page> pages, Pe
 
     /** This console with its output redirected, for filters. */
     public Console withOut(PrintWriter other) {
-        return new Console(other, err, () -> Page.PLAIN, person, time);
+        return new Console(other, err, () -> Page.PLAIN, person, time, language);
     }
 
     public Page page() {
-        return pages.get();
+        return pages.get().in(language);
     }
 
     /** True if there is somebody to ask. */
@@ -47,7 +57,7 @@ public record Console(PrintWriter out, PrintWriter err, Supplier<Page> pages, Pe
 
     /** True if the answer is yes; fails without a terminal. */
     public boolean confirms(String question) {
-        var answer = person.ask(question + " [y/N] ")
+        var answer = person.ask(language.text(question) + " [y/N] ")
                 .orElseThrow(() -> new CommandFailure(
                         Exit.USAGE, "this needs confirmation, and there is no terminal to ask on; pass --yes"));
         return answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes");

@@ -1,9 +1,13 @@
 package io.genericark.shell.session;
 
 import io.genericark.core.NodeId;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
@@ -18,7 +22,31 @@ public record EachNode<T>(SortedMap<NodeId, T> answers, SortedMap<NodeId, Comman
             throws InterruptedException {
         var answers = new ConcurrentSkipListMap<NodeId, T>();
         var missing = new ConcurrentSkipListMap<NodeId, CommandFailure>();
-        var threads = nodes.stream()
+        for (var thread : start(nodes, question, answers, missing)) {
+            thread.join();
+        }
+        return new EachNode<>(Collections.unmodifiableSortedMap(answers), Collections.unmodifiableSortedMap(missing));
+    }
+
+    /** Only the answers that arrive in this time. */
+    static <T> Map<NodeId, T> askWithin(Duration longest, Collection<NodeId> nodes, Function<NodeId, T> question)
+            throws InterruptedException {
+        var answers = new ConcurrentHashMap<NodeId, T>();
+        var end = System.nanoTime() + longest.toNanos();
+        for (var thread : start(nodes, question, answers, new ConcurrentHashMap<>())) {
+            if (!thread.join(Duration.ofNanos(end - System.nanoTime()))) {
+                thread.interrupt();
+            }
+        }
+        return Map.copyOf(answers);
+    }
+
+    private static <T> List<Thread> start(
+            Collection<NodeId> nodes,
+            Function<NodeId, T> question,
+            Map<NodeId, T> answers,
+            Map<NodeId, CommandFailure> missing) {
+        return nodes.stream()
                 .map(node -> Thread.ofVirtual().start(() -> {
                     try {
                         answers.put(node, question.apply(node));
@@ -27,9 +55,5 @@ public record EachNode<T>(SortedMap<NodeId, T> answers, SortedMap<NodeId, Comman
                     }
                 }))
                 .toList();
-        for (var thread : threads) {
-            thread.join();
-        }
-        return new EachNode<>(Collections.unmodifiableSortedMap(answers), Collections.unmodifiableSortedMap(missing));
     }
 }

@@ -4,16 +4,27 @@ import io.genericark.admin.AdminClient;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.KitCompatibility;
+import io.genericark.core.Message;
+import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.DurationText;
 import io.genericark.shell.view.KitProblems;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Requests to the node behind a socket, one connection each. Blocks; every failure is a {@link CommandFailure}. */
 public final class NodeAccess {
@@ -22,6 +33,8 @@ public final class NodeAccess {
     public interface Transport {
         AdminReply ask(AdminRequest request) throws IOException;
     }
+
+    private static final Duration CHECKS_WITHIN = Duration.ofSeconds(1);
 
     private final Path socket;
     private final Time time;
@@ -53,6 +66,64 @@ public final class NodeAccess {
         return KitProblems.of(look).isEmpty()
                 ? look
                 : new ClusterSnapshot(look.state(), look.report(), look.nowMillis(), kitSources());
+    }
+
+    /** When the other nodes last checked the resources that they own. One that does not answer at once is left out: it may just have died. */
+    public Map<Tag, Long> checksElsewhere(ClusterSnapshot look) throws InterruptedException {
+        var state = look.state();
+        var owners = state.placements().values().stream()
+                .flatMap(placement -> Stream.ofNullable(placement.owner()))
+                .filter(owner -> !owner.equals(look.report().node()) && look.isHeard(owner))
+                .collect(Collectors.toSet());
+        var checked = new HashMap<Tag, Long>();
+        EachNode.askWithin(
+                        CHECKS_WITHIN,
+                        owners,
+                        owner -> ofNode(new AdminRequest.Checks(owner), AdminReply.Checked.class))
+                .forEach((owner, answer) -> answer.resources().forEach((tag, local) -> {
+                    if (local.checkedMillisAgo() >= 0
+                            && state.resources().containsKey(tag)
+                            && owner.equals(state.placementOf(tag).owner())) {
+                        checked.put(tag, time.nowMillis() - local.checkedMillisAgo());
+                    }
+                }));
+        return checked;
+    }
+
+    /** Asks the node that a request names, and fails as a request to this node does. */
+    public <T extends AdminReply> T order(AdminRequest.ToNode request, Class<T> expected) {
+        return ask(request, expected);
+    }
+
+    /** This node, given up on when a request takes longer: it may be frozen. */
+    public NodeAccess within(Duration longest) {
+        return new NodeAccess(socket, time, request -> {
+            var answer = new FutureTask<>(() -> transport.ask(request));
+            Thread.ofVirtual().start(answer);
+            try {
+                return answer.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (ExecutionException e) {
+                throw new IOException(
+                        Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+            } catch (TimeoutException e) {
+                throw new CommandFailure(
+                        Exit.UNREACHABLE,
+                        Message.of(
+                                "the node on {} has not answered for {}. Next: systemctl status ark",
+                                socket,
+                                DurationText.text(longest.toMillis())));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ClosedByInterruptException();
+            } finally {
+                answer.cancel(true);
+            }
+        });
+    }
+
+    /** Whether this user may use the socket with full access. The node decides that itself; this only spares a user the attempt. */
+    public boolean mayChange() {
+        return Files.isWritable(socket);
     }
 
     private Map<String, String> kitSources() {
@@ -176,20 +247,25 @@ public final class NodeAccess {
         if (answer instanceof AdminReply.Failed(AdminReply.Failure failure, String text)) {
             throw switch (failure) {
                 case BAD_REQUEST ->
-                    new CommandFailure(Exit.FAILED, "the node rejected the request: " + text + ". Nothing was done.");
+                    new CommandFailure(
+                            Exit.FAILED, Message.of("the node rejected the request: {}. Nothing was done.", text));
                 case NO_QUORUM ->
                     new CommandFailure(
                             Exit.REFUSED,
-                            "NO QUORUM, so nothing was done: " + text + ". Next: ark quorum status, ark node list");
+                            Message.of(
+                                    "NO QUORUM, so nothing was done: {}. Next: ark quorum status, ark node list",
+                                    text));
                 case UNKNOWN ->
                     new CommandFailure(
                             Exit.FAILED,
-                            "the result is unknown: " + text
-                                    + ". Check before you repeat the command: ark status, ark events");
+                            Message.of(
+                                    "the result is unknown: {}. Check before you repeat the command: ark status, ark events",
+                                    text));
                 case NOT_FOUND -> new CommandFailure(Exit.NOT_FOUND, text);
                 case REFUSED -> new CommandFailure(Exit.REFUSED, text);
                 case NOT_PERMITTED -> new CommandFailure(Exit.NOT_PERMITTED, text);
-                case UNAVAILABLE -> new CommandFailure(Exit.UNREACHABLE, "this node cannot do this now: " + text);
+                case UNAVAILABLE ->
+                    new CommandFailure(Exit.UNREACHABLE, Message.of("this node cannot do this now: {}", text));
             };
         }
         return answer;
@@ -204,9 +280,10 @@ public final class NodeAccess {
         if (text.contains("Permission denied")) {
             return new CommandFailure(
                     Exit.NOT_PERMITTED,
-                    "no permission to use " + socket
-                            + ". Next: use sudo, or join the group named by ark.node.admin-group"
-                            + " (for read access only: ark.node.read-group)");
+                    Message.of(
+                            "no permission to use {}. Next: use sudo, or join the group named by ark.node.admin-group"
+                                    + " (for read access only: ark.node.read-group)",
+                            socket));
         }
         return new CommandFailure(Exit.UNREACHABLE, text);
     }

@@ -1,5 +1,6 @@
 package io.genericark.shell.setup;
 
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.nio.charset.StandardCharsets;
@@ -35,10 +36,12 @@ public record Place(Path directory, Kind kind) {
         if (socket.getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
             throw new CommandFailure(
                     Exit.USAGE,
-                    "the path of " + place.directory() + " is too long: the node's socket would be " + socket + ", and "
-                            + LONGEST_SOCKET
-                            + " characters is the most that Linux allows. Next: choose a directory with"
-                            + " a shorter path");
+                    Message.of(
+                            "the path of {} is too long: the node's socket would be {}, and {} characters is the most"
+                                    + " that Linux allows. Next: choose a directory with a shorter path",
+                            place.directory(),
+                            socket,
+                            LONGEST_SOCKET));
         }
         return place;
     }
@@ -70,8 +73,10 @@ public record Place(Path directory, Kind kind) {
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             throw new CommandFailure(
                     Exit.NOT_PERMITTED,
-                    "you may not write to " + existing + ". Next: "
-                            + (kind == Kind.MACHINE
+                    Message.of(
+                            "you may not write to {}. Next: {}",
+                            existing,
+                            kind == Kind.MACHINE
                                     ? "sudo ark init; or, for a node of your own: ark init --directory DIR"
                                     : "choose another directory"));
         }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.genericark.config.ConfigFile;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -47,8 +48,10 @@ public record PresentNode(NodeId name, ClusterSettings cluster, Path keyFile) {
         } catch (IOException | ConfigException | IllegalArgumentException | StoreAddressException e) {
             throw new CommandFailure(
                     Exit.REFUSED,
-                    file + " exists and cannot be read: " + e.getMessage()
-                            + ". Nothing was changed. Next: correct it, or replace it with --force");
+                    Message.of(
+                            "{} exists and cannot be read: {}. Nothing was changed. Next: correct it, or replace it with --force",
+                            file,
+                            e.getMessage()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigProblem;
 import io.genericark.config.ConfigRefusedException;
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.keys.KeyFileText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -32,8 +33,10 @@ public final class SettingsCheck {
         } catch (IOException e) {
             throw new CommandFailure(
                     Exit.FAILED,
-                    "the configuration could not be checked: " + e + ". Next: check that there is space in "
-                            + System.getProperty("java.io.tmpdir"));
+                    Message.of(
+                            "the configuration could not be checked: {}. Next: check that there is space in {}",
+                            e,
+                            System.getProperty("java.io.tmpdir")));
         }
     }
 }

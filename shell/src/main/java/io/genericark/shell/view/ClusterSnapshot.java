@@ -18,14 +18,41 @@ import java.util.Optional;
  *
  * @param nowMillis the wall clock of this machine, for ages only
  * @param kitSources the files of the answering node's kits, by the name of the kit; empty when no view needs them
+ * @param checkedAtMillis when other nodes last checked the resources that they own, by the same clock; empty unless they were asked
  */
-public record ClusterSnapshot(ClusterState state, NodeReport report, long nowMillis, Map<String, String> kitSources) {
+public record ClusterSnapshot(
+        ClusterState state,
+        NodeReport report,
+        long nowMillis,
+        Map<String, String> kitSources,
+        Map<Tag, Long> checkedAtMillis) {
     public ClusterSnapshot {
         kitSources = Map.copyOf(kitSources);
+        checkedAtMillis = Map.copyOf(checkedAtMillis);
+    }
+
+    public ClusterSnapshot(ClusterState state, NodeReport report, long nowMillis, Map<String, String> kitSources) {
+        this(state, report, nowMillis, kitSources, Map.of());
     }
 
     public ClusterSnapshot(ClusterState state, NodeReport report, long nowMillis) {
         this(state, report, nowMillis, Map.of());
+    }
+
+    public ClusterSnapshot withChecks(Map<Tag, Long> atMillis) {
+        return new ClusterSnapshot(state, report, nowMillis, kitSources, atMillis);
+    }
+
+    /** How long ago its owner last checked a resource; -1 when that is not known. */
+    long checkedMillisAgo(Tag tag) {
+        var own = local(tag);
+        return own.isPresent() ? own.get().checkedMillisAgo() : millisSince(checkedAtMillis.getOrDefault(tag, 0L));
+    }
+
+    /** Whether a question to this node is likely to be answered: it is the answering node, or its heartbeats arrive. */
+    public boolean isHeard(NodeId node) {
+        return node.equals(report.node())
+                || peer(node).filter(peer -> peer.pathsUp() > 0).isPresent();
     }
 
     public boolean hasQuorum() {

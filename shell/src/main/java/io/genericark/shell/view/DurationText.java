@@ -1,5 +1,7 @@
 package io.genericark.shell.view;
 
+import io.genericark.core.Message;
+
 /** Durations as short text. */
 public final class DurationText {
     private static final long SECOND = 1_000;
@@ -24,15 +26,15 @@ public final class DurationText {
     }
 
     /** {@code in 41s}, {@code any moment now}. */
-    public static String in(long millis) {
-        return millis < SECOND ? "any moment now" : "in " + text(millis);
+    public static Message in(long millis) {
+        return millis < SECOND ? Message.of("any moment now") : Message.of("in {}", text(millis));
     }
 
     /** {@code now}, {@code 41s ago}; negative = {@code never}. */
-    public static String ago(long millis) {
+    public static Message ago(long millis) {
         if (millis < 0) {
-            return "never";
+            return Message.of("never");
         }
-        return millis < SECOND ? "now" : text(millis) + " ago";
+        return millis < SECOND ? Message.of("now") : Message.of("{} ago", text(millis));
     }
 }

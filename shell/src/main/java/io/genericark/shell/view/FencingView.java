@@ -6,6 +6,7 @@ import io.genericark.core.Fences;
 import io.genericark.core.Fencing;
 import io.genericark.core.FencingMode;
 import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import java.util.ArrayList;
@@ -32,11 +33,8 @@ public final class FencingView {
             return "not checked yet by " + Names.of(unchecked);
         }
         return found(look, fencing).stream()
-                .max((one, other) ->
-                        one.diagnostic().severity().compareTo(other.diagnostic().severity()))
-                .map(worst -> worst.diagnostic().severity() == Severity.INFO
-                        ? worst.diagnostic().text()
-                        : "not ready, see below")
+                .max((one, other) -> one.severity().compareTo(other.severity()))
+                .map(worst -> worst.severity() == Severity.INFO ? worst.text().text() : "not ready, see below")
                 .orElse("ready");
     }
 
@@ -71,11 +69,13 @@ public final class FencingView {
                     && node != null
                     && node.leftovers().isEmpty()) {
                 problems.add(Problem.warning(
-                        id.value(), id + " is lost and not yet confirmed off: " + progress(look, fence), next(id)));
+                        id.value(),
+                        Message.of("{} is lost and not yet confirmed off: {}", id, progress(look, fence)),
+                        next(id)));
             }
         });
         found(look, fencing).stream()
-                .filter(each -> each.diagnostic().severity() != Severity.INFO)
+                .filter(each -> each.severity() != Severity.INFO)
                 .forEach(problems::add);
         return problems;
     }
@@ -90,8 +90,11 @@ public final class FencingView {
         var fence = fencing.fences().get(node.id());
         return Optional.of(Problem.error(
                 hierarchy.name().value(),
-                hierarchy.name() + " waits until " + node.id() + " is confirmed off"
-                        + (fence == null ? "" : ": " + progress(look, fence)),
+                Message.of(
+                        "{} waits until {} is confirmed off{}",
+                        hierarchy.name(),
+                        node.id(),
+                        fence == null ? "" : Message.of(": {}", progress(look, fence))),
                 next(node.id())));
     }
 
@@ -106,8 +109,8 @@ public final class FencingView {
         return parts.isEmpty() ? "no node has begun to shut it down" : String.join("; ", parts);
     }
 
-    private static String next(NodeId node) {
-        return "wait; or, if you are sure that it is off: ark node confirm-lost " + node;
+    private static Message next(NodeId node) {
+        return Message.of("wait; or, if you are sure that it is off: ark node confirm-lost {}", node);
     }
 
     /** Until every node has checked whether it could shut the others down. */
@@ -120,11 +123,11 @@ public final class FencingView {
             return new Progress.Going(line(look));
         }
         var problems = found(look, fencing).stream()
-                .filter(each -> each.diagnostic().severity() != Severity.INFO)
+                .filter(each -> each.severity() != Severity.INFO)
                 .map(Problem::sentence)
                 .toList();
         return problems.isEmpty()
                 ? new Progress.Done(line(look))
-                : new Progress.Failed("fencing is set, but not ready: " + String.join("\n", problems));
+                : new Progress.Failed(Message.of("fencing is set, but not ready: {}", String.join("\n", problems)));
     }
 }

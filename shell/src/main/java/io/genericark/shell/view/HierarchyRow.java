@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ public record HierarchyRow(
         long epoch,
         String wanted,
         boolean inService,
-        String cause,
+        Message cause,
         long sinceMillisAgo,
         Map<String, String> failedOn,
         int retries,
@@ -57,7 +58,7 @@ public record HierarchyRow(
                 placement.epoch(),
                 state.anyWanted(hierarchy) ? "IN_SERVICE" : "OUT_OF_SERVICE",
                 look.inService(hierarchy, placement),
-                placement.cause().text(),
+                placement.cause(),
                 look.millisSince(placement.sinceMillis()),
                 failedOn,
                 placement.retries(),

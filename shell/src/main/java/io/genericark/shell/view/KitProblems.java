@@ -3,6 +3,7 @@ package io.genericark.shell.view;
 import io.genericark.core.ClusterNode;
 import io.genericark.core.KitCompatibility;
 import io.genericark.core.MembershipState;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.PushedKit;
 import io.genericark.core.Tag;
@@ -40,33 +41,35 @@ public final class KitProblems {
             }
         }
         unfit.forEach((fit, tags) -> into.add(Problem.warning(
-                node.id().value(), node.id() + ": " + fit.text() + consequence(fit, tags), next(look, fit))));
+                node.id().value(),
+                Message.of("{}: {}{}", node.id(), fit.text(), consequence(fit, tags)),
+                next(look, fit))));
     }
 
     /** How to fix it: jars are installed, scripts are pushed. Both when the answering node does not have the kit. */
-    static String next(ClusterSnapshot look, KitCompatibility fit) {
+    static Message next(ClusterSnapshot look, KitCompatibility fit) {
         var source = look.kitSources().get(fit.kit());
-        var remedy = source == null ? fit.remedy() : PluginFiles.isArchive(source) ? fit.install() : fit.push();
-        return remedy.text();
+        return source == null ? fit.remedy() : PluginFiles.isArchive(source) ? fit.install() : fit.push();
     }
 
-    private static String consequence(KitCompatibility fit, List<Tag> tags) {
-        var what = "; " + Names.of(tags);
-        return what
-                + switch (fit.fit()) {
-                    case FITS -> "";
-                    case DIFFERS -> " moves there only as a last resort";
-                    case REFUSED, MISSING -> " cannot run there";
-                };
+    private static Message consequence(KitCompatibility fit, List<Tag> tags) {
+        return Message.of(
+                fit.fit() == KitCompatibility.Fit.DIFFERS
+                        ? "; {} moves there only as a last resort"
+                        : "; {} cannot run there",
+                Names.of(tags));
     }
 
     private static void taken(ClusterSnapshot look, ClusterNode node, PushedKit kit, List<Problem> into) {
         if (isWaitedFor(look, node.id(), kit) && look.millisSince(kit.atMillis()) > WRITES_WITHIN_MILLIS) {
             into.add(Problem.warning(
                     node.id().value(),
-                    node.id() + " has not written kit " + kit.name() + ", pushed from " + kit.from()
-                            + "; its log says why",
-                    "ark kit show " + kit.name()));
+                    Message.of(
+                            "{} has not written kit {}, pushed from {}; its log says why",
+                            node.id(),
+                            kit.name(),
+                            kit.from()),
+                    Message.of("ark kit show {}", kit.name())));
         }
     }
 

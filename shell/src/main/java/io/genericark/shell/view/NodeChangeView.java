@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.MembershipState;
+import io.genericark.core.Message;
 import io.genericark.core.NodeChange;
 import io.genericark.core.NodeId;
 import java.util.List;
@@ -18,9 +19,13 @@ public final class NodeChangeView {
             return new Progress.Going(text(look, change));
         }
         return joined
-                ? new Progress.Done(node + " is a node of the cluster. Next, for each resource that it may run:"
-                        + " ark resource extend TAG " + node + ":PRIORITY")
-                : new Progress.Failed(node + " is not added: another command has undone it. Next: ark events");
+                ? new Progress.Done(Message.of(
+                        "{} is a node of the cluster. Next, for each resource that it may run: ark resource extend"
+                                + " TAG {}:PRIORITY",
+                        node,
+                        node))
+                : new Progress.Failed(
+                        Message.of("{} is not added: another command has undone it. Next: ark events", node));
     }
 
     /** Until the node is removed. */
@@ -30,16 +35,18 @@ public final class NodeChangeView {
             return new Progress.Going(text(look, change));
         }
         return look.state().nodes().containsKey(node)
-                ? new Progress.Failed(node + " stays in the cluster: another command has undone this. Next: ark events")
-                : new Progress.Done(node + " is not in the cluster any more");
+                ? new Progress.Failed(
+                        Message.of("{} stays in the cluster: another command has undone this. Next: ark events", node))
+                : new Progress.Done(Message.of("{} is not in the cluster any more", node));
     }
 
-    private static String text(ClusterSnapshot look, NodeChange change) {
+    private static Message text(ClusterSnapshot look, NodeChange change) {
         return switch (change.next(look.state())) {
-            case ADD -> change.adding() + " is being added and must run to receive the log";
-            case JOIN -> change.adding() + " has the log and is about to join";
-            case STOP -> change.removing() + " is being removed: it moves its resources to other nodes and stops";
-            case REMOVE -> change.removing() + " is being removed: its vote is removed in a few seconds";
+            case ADD -> Message.of("{} is being added and must run to receive the log", change.adding());
+            case JOIN -> Message.of("{} has the log and is about to join", change.adding());
+            case STOP ->
+                Message.of("{} is being removed: it moves its resources to other nodes and stops", change.removing());
+            case REMOVE -> Message.of("{} is being removed: its vote is removed in a few seconds", change.removing());
         };
     }
 
@@ -56,7 +63,7 @@ public final class NodeChangeView {
                 String.valueOf(node),
                 text(look, change),
                 adds
-                        ? "start ark agent on " + node + "; to undo it: ark node remove " + node
-                        : "ark events -f; to undo it: ark node add " + node));
+                        ? Message.of("start ark agent on {}; to undo it: ark node remove {}", node, node)
+                        : Message.of("ark events -f; to undo it: ark node add {}", node)));
     }
 }

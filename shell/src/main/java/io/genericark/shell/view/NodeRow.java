@@ -4,6 +4,7 @@ import io.genericark.admin.NodeReport;
 import io.genericark.core.ClusterNode;
 import io.genericark.core.Hierarchies;
 import io.genericark.core.MembershipState;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeMode;
 import io.genericark.core.Phase;
@@ -90,12 +91,12 @@ public record NodeRow(
     }
 
     /** Its state with the cause, and for how long. */
-    String presenceText(ClusterSnapshot look) {
+    Message presenceText(ClusterSnapshot look) {
         var known = look.state().nodes().get(new NodeId(node));
-        var cause = known == null ? "" : known.cause().text();
-        var since = known == null ? 0 : known.sinceMillis();
-        return node + " is " + state
-                + (cause.isEmpty() ? "" : ": " + cause + " (" + DurationText.ago(look.millisSince(since)) + ")");
+        var is = state.equals("lost") ? Message.of("{} is lost", node) : Message.of("{} is {}", node, state);
+        return known == null || known.cause().text().isEmpty()
+                ? is
+                : Message.of("{}: {} ({})", is, known.cause(), DurationText.ago(look.millisSince(known.sinceMillis())));
     }
 
     /** True when the node has joined and is not suspected; it may be in standby or maintenance. */

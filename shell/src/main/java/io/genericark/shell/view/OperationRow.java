@@ -1,5 +1,6 @@
 package io.genericark.shell.view;
 
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationResult;
@@ -20,7 +21,7 @@ public record OperationRow(
         String id,
         String kind,
         String subject,
-        String text,
+        Message text,
         List<String> tags,
         String from,
         String to,
@@ -44,7 +45,7 @@ public record OperationRow(
                 operation.id().toString(),
                 operation.kind().name(),
                 operation.subject(),
-                operation.text(),
+                operation.message(),
                 operation.tags().stream().map(Tag::value).toList(),
                 Objects.toString(operation.route().from(), ""),
                 Objects.toString(operation.route().to(), ""),

@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.Steps;
@@ -19,7 +20,7 @@ public record OperationView(OperationRow operation, List<Step> steps, int stepsL
 
     /** @param afterMillis the time since the cause of the operation */
     public record Step(
-            long afterMillis, long index, long atMillis, Severity severity, String subject, String text, String by) {}
+            long afterMillis, long index, long atMillis, Severity severity, String subject, Message text, String by) {}
 
     public OperationView {
         steps = List.copyOf(steps);
@@ -44,7 +45,7 @@ public record OperationView(OperationRow operation, List<Step> steps, int stepsL
                 event.atMillis(),
                 event.severity(),
                 event.subject(),
-                event.text(),
+                event.message(),
                 event.by());
     }
 

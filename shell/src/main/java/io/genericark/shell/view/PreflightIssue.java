@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -27,10 +28,13 @@ public record PreflightIssue(Tag tag, NodeId node, Diagnostic problem) {
 
     /** The issue as a problem for the operator. Only a warning: nothing has failed yet. */
     public Problem toProblem() {
-        var again = "ark doctor on " + node;
+        var again = Message.of("ark doctor on {}", node);
+        var text = Message.of(
+                isError() ? "{} could not be restored on {}: {}" : "{} needs attention on {}: {}",
+                tag,
+                node,
+                Problem.text(problem));
         return Problem.warning(
-                tag.value(),
-                problem.ofRestore(tag, node).text(),
-                problem.next().isEmpty() ? again : problem.next() + "; then " + again);
+                tag.value(), text, problem.next().isEmpty() ? again : Message.of("{}; then {}", problem.next(), again));
     }
 }

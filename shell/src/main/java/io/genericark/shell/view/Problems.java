@@ -7,6 +7,7 @@ import io.genericark.core.FailoverLimits;
 import io.genericark.core.FailoverQuestions;
 import io.genericark.core.Hierarchies;
 import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Phase;
 import io.genericark.core.ResourceState;
@@ -44,22 +45,26 @@ final class Problems {
 
     private void quorum() {
         if (!look.hasQuorum() && look.state().isFormed()) {
-            var text = QuorumView.of(look).warning();
-            error(look.report().node().value(), text.substring(0, text.length() - 1), "ark quorum status");
+            error(look.report().node().value(), QuorumView.of(look).problem(), Message.of("ark quorum status"));
         }
     }
 
     private void node(NodeRow node) {
-        var why = "ark why " + node.node();
+        var why = Message.of("ark why {}", node.node());
         switch (node.state()) {
             case "lost" -> error(node.node(), node.presenceText(look), why);
             case "absent" -> absent(node);
-            case "stopped" -> warning(node.node(), node.node() + " was stopped", "start ark agent on it");
-            case "leaving" -> warning(node.node(), node.node() + " is stopping", "ark events -f");
+            case "stopped" ->
+                warning(node.node(), Message.of("{} was stopped", node.node()), Message.of("start ark agent on it"));
+            case "leaving" ->
+                warning(node.node(), Message.of("{} is stopping", node.node()), Message.of("ark events -f"));
             case "suspected" ->
                 warning(
                         node.node(),
-                        node.node() + " is suspected by " + String.join(" ", node.suspectedBy()) + ", no majority yet",
+                        Message.of(
+                                "{} is suspected by {}, no majority yet",
+                                node.node(),
+                                String.join(" ", node.suspectedBy())),
                         why);
             default -> {
                 // online, or in standby or maintenance on request
@@ -72,7 +77,7 @@ final class Problems {
     private void absent(NodeRow node) {
         var known = look.state().nodes().get(new NodeId(node.node()));
         if (known == null || known.problems().isEmpty()) {
-            warning(node.node(), node.node() + " has not joined yet", "start ark agent on it");
+            warning(node.node(), Message.of("{} has not joined yet", node.node()), Message.of("start ark agent on it"));
         }
     }
 
@@ -88,14 +93,13 @@ final class Problems {
     }
 
     private void machine(NodeId node, Diagnostic problem) {
-        var next = problem.next().isEmpty() ? "ark node show " + node : problem.next();
+        var next = problem.next().isEmpty() ? Message.of("ark node show {}", node) : Message.of(problem.next());
         found.add(new Problem(
-                node.value(),
-                new Diagnostic(problem.severity(), problem.on(node).text(), "", next)));
+                problem.severity(), node.value(), Message.of("on {}, {}", node, Problem.text(problem)), next));
     }
 
     private void hierarchy(HierarchyRow hierarchy) {
-        var why = "ark why " + hierarchy.name();
+        var why = Message.of("ark why {}", hierarchy.name());
         if (hierarchy.wanted().equals("IN_SERVICE") && hierarchy.phase().equals(Phase.OUT.name())) {
             var waiting = FencingView.waiting(look, Hierarchies.of(look.state(), new Tag(hierarchy.name())));
             if (waiting.isPresent()) {
@@ -104,7 +108,7 @@ final class Problems {
             }
             error(
                     hierarchy.name(),
-                    hierarchy.name() + " is not in service on any node: " + nowhere(hierarchy),
+                    Message.of("{} is not in service on any node: {}", hierarchy.name(), nowhere(hierarchy)),
                     next(hierarchy));
         } else if (hierarchy.phase().equals(Phase.UNPROTECTED.name())) {
             var name = new Tag(hierarchy.name());
@@ -119,23 +123,30 @@ final class Problems {
         } else if (hierarchy.phase().equals(Phase.RELEASING.name())) {
             warning(
                     hierarchy.name(),
-                    hierarchy.name() + " is being removed on " + hierarchy.owner() + ": " + hierarchy.cause(),
+                    Message.of("{} is being removed on {}: {}", hierarchy.name(), hierarchy.owner(), hierarchy.cause()),
                     why);
         } else if (!hierarchy.waitsFor().isEmpty()) {
-            warning(hierarchy.name(), hierarchy.name() + " is not restored yet: " + hierarchy.waitsFor(), why);
+            warning(
+                    hierarchy.name(),
+                    Message.of("{} is not restored yet: {}", hierarchy.name(), hierarchy.waitsFor()),
+                    why);
         } else if (hierarchy.phase().equals(Phase.PLACED.name())
                 && !hierarchy.inService()
                 && !isAnyUnknown(hierarchy)) {
             warning(
                     hierarchy.name(),
-                    hierarchy.name() + " is being restored on " + hierarchy.owner() + ": " + hierarchy.cause(),
+                    Message.of(
+                            "{} is being restored on {}: {}", hierarchy.name(), hierarchy.owner(), hierarchy.cause()),
                     why);
         }
         if (!hierarchy.failedOn().isEmpty() && !hierarchy.phase().equals(Phase.OUT.name())) {
             warning(
                     hierarchy.name(),
-                    hierarchy.name() + " failed on " + reasons(hierarchy) + "; it is not retried there until cleared",
-                    "ark resource clear " + hierarchy.name());
+                    Message.of(
+                            "{} failed on {}; it is not retried there until cleared",
+                            hierarchy.name(),
+                            reasons(hierarchy)),
+                    Message.of("ark resource clear {}", hierarchy.name()));
         }
     }
 
@@ -144,46 +155,47 @@ final class Problems {
         return hierarchy.members().stream().anyMatch(tag -> look.stateOf(new Tag(tag)) == ResourceState.ILLSTATE);
     }
 
-    private String nowhere(HierarchyRow hierarchy) {
+    private Message nowhere(HierarchyRow hierarchy) {
         var onRequest = onRequest(hierarchy);
         if (FailoverQuestions.isOpen(look.state(), of(hierarchy))) {
-            return question(hierarchy, onRequest.map(Object::toString).orElse("another node"));
+            return question(
+                    hierarchy, onRequest.map(to -> Message.of(to.value())).orElse(Message.of("another node")));
         }
         if (hierarchy.failedOn().isEmpty()) {
-            return (onRequest.isEmpty() ? "no node can take it (" : "no node takes it by itself (")
-                    + obstacles(hierarchy) + ")";
+            return Message.of(
+                    onRequest.isEmpty() ? "no node can take it ({})" : "no node takes it by itself ({})",
+                    obstacles(hierarchy));
         }
-        return "it failed on " + reasons(hierarchy) + again(hierarchy)
-                + onRequest
-                        .map(to -> "; it moves to " + to + " only on request")
-                        .orElse("");
+        return Message.of(
+                "it failed on {}{}{}",
+                reasons(hierarchy),
+                hierarchy.triedAgainInMillis() < 0
+                        ? ""
+                        : Message.of("; next retry {}", DurationText.in(hierarchy.triedAgainInMillis())),
+                onRequest.isEmpty() ? "" : Message.of("; it moves to {} only on request", onRequest.get()));
     }
 
-    private String question(HierarchyRow hierarchy, String to) {
-        var policy = FailoverLimits.policy(look.state(), of(hierarchy));
-        var otherwise = policy.unanswered() == FailoverAnswer.APPROVE ? "it fails over " : "it stays as it is ";
-        return hierarchy.cause() + ". May it fail over to " + to + "?"
-                + look.countdown(new Tag(hierarchy.name()))
-                        .map(left -> " Without an answer, " + otherwise + DurationText.in(look.millisLeft(left)))
-                        .orElse("");
-    }
-
-    private static String again(HierarchyRow hierarchy) {
-        return hierarchy.triedAgainInMillis() < 0
-                ? ""
-                : "; next retry " + DurationText.in(hierarchy.triedAgainInMillis());
+    private Message question(HierarchyRow hierarchy, Message to) {
+        var question = Message.of("{}. May it fail over to {}?", hierarchy.cause(), to);
+        var otherwise = FailoverLimits.policy(look.state(), of(hierarchy)).unanswered() == FailoverAnswer.APPROVE
+                ? "{} Without an answer, it fails over {}"
+                : "{} Without an answer, it stays as it is {}";
+        return look.countdown(new Tag(hierarchy.name()))
+                .map(left -> Message.of(otherwise, question, DurationText.in(look.millisLeft(left))))
+                .orElse(question);
     }
 
     /** After a fix, {@code clear} retries at once. */
-    private String next(HierarchyRow hierarchy) {
+    private Message next(HierarchyRow hierarchy) {
         var onRequest = onRequest(hierarchy);
         if (FailoverQuestions.isOpen(look.state(), of(hierarchy))) {
-            return FailoverQuestions.next(of(hierarchy)).text();
+            return FailoverQuestions.next(of(hierarchy));
         }
         if (onRequest.isPresent()) {
-            return FailoverLimits.next(of(hierarchy), onRequest.get()).text();
+            return FailoverLimits.next(of(hierarchy), onRequest.get());
         }
-        return (hierarchy.triedAgainInMillis() < 0 ? "ark why " : "ark resource clear ") + hierarchy.name();
+        return Message.of(
+                hierarchy.triedAgainInMillis() < 0 ? "ark why {}" : "ark resource clear {}", hierarchy.name());
     }
 
     /** The node to which the hierarchy would move if its policy allowed that. */
@@ -201,18 +213,17 @@ final class Problems {
                 .collect(Collectors.joining(", "));
     }
 
-    private String obstacles(HierarchyRow hierarchy) {
-        var state = look.state();
+    private Message obstacles(HierarchyRow hierarchy) {
         var affected = of(hierarchy);
-        return state.nodes().keySet().stream()
+        return Message.joined(look.state().nodes().keySet().stream()
                 .map(n -> obstacle(affected, n))
                 .flatMap(Optional::stream)
-                .collect(Collectors.joining("; "));
+                .toList());
     }
 
-    private Optional<String> obstacle(Hierarchy hierarchy, NodeId node) {
+    private Optional<Message> obstacle(Hierarchy hierarchy, NodeId node) {
         return Optional.ofNullable(Candidates.obstacle(look.state(), hierarchy, node))
-                .map(why -> node + ": " + why);
+                .map(why -> Message.of("{}: {}", node, why));
     }
 
     private void resource(ResourceRow resource) {
@@ -221,13 +232,21 @@ final class Problems {
                 || look.state().placementOf(new Tag(tag)).release().blocked().containsKey(new Tag(tag))) {
             return;
         }
-        var where = " on " + resource.on() + (resource.note().isEmpty() ? "" : ": " + resource.note());
+        var where = resource.note().isEmpty()
+                ? Message.of(resource.on())
+                : Message.of("{}: {}", resource.on(), resource.note());
         if (resource.state().equals(ResourceState.ISU.name())) {
-            warning(tag, tag + " is in service with a warning" + where, "ark resource check " + tag);
+            warning(
+                    tag,
+                    Message.of("{} is in service with a warning on {}", tag, where),
+                    Message.of("ark resource check {}", tag));
         } else if (resource.state().equals(ResourceState.OSF.name())) {
-            error(tag, tag + " has failed" + where, "ark why " + tag);
+            error(tag, Message.of("{} has failed on {}", tag, where), Message.of("ark why {}", tag));
         } else if (resource.state().equals(ResourceState.ILLSTATE.name())) {
-            error(tag, "the state of " + tag + " is unknown" + where, "ark resource check " + tag);
+            error(
+                    tag,
+                    Message.of("the state of {} is unknown on {}", tag, where),
+                    Message.of("ark resource check {}", tag));
         }
     }
 
@@ -237,16 +256,16 @@ final class Problems {
         if (!said && node.isThere() && node.pathsUp() < node.paths()) {
             warning(
                     node.node(),
-                    node.pathsUp() + " of " + node.paths() + " communication paths to " + node.node() + " work",
-                    "ark node show " + node.node());
+                    Message.of("{} of {} communication paths to {} work", node.pathsUp(), node.paths(), node.node()),
+                    Message.of("ark node show {}", node.node()));
         }
     }
 
-    private void error(String subject, String text, String next) {
+    private void error(String subject, Message text, Message next) {
         found.add(Problem.error(subject, text, next));
     }
 
-    private void warning(String subject, String text, String next) {
+    private void warning(String subject, Message text, Message next) {
         found.add(Problem.warning(subject, text, next));
     }
 }

@@ -3,29 +3,48 @@ package io.genericark.shell.view;
 import io.genericark.core.Hierarchies;
 import io.genericark.core.Hierarchy;
 import io.genericark.core.MembershipState;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of a command that moves resources, read from the state alone. */
 public sealed interface Progress {
-    String text();
+    Message message();
 
-    record Going(String text) implements Progress {}
+    default String text() {
+        return message().text();
+    }
 
-    record Done(String text) implements Progress {}
+    record Going(Message message) implements Progress {
+        public Going(String text) {
+            this(Message.of(text));
+        }
+    }
+
+    record Done(Message message) implements Progress {
+        public Done(String text) {
+            this(Message.of(text));
+        }
+    }
 
     /** The command will not reach its goal without help. */
-    record Failed(String text) implements Progress {}
+    record Failed(Message message) implements Progress {
+        public Failed(String text) {
+            this(Message.of(text));
+        }
+    }
 
     /** Until the resource and what it needs are in service, on a given node or on any. */
     static Progress toService(ClusterSnapshot look, Tag tag, @Nullable NodeId on) {
         var state = look.state();
         if (!look.isWanted(tag)) {
-            return new Failed(tag + " was removed by another command. Next: ark events");
+            return new Failed(Message.of("{} was removed by another command. Next: ark events", tag));
         }
         var members = Hierarchies.withDescendants(state, tag);
         var placement = state.placementOf(tag);
@@ -34,19 +53,24 @@ public sealed interface Progress {
             case OUT -> {
                 var waiting = FencingView.waiting(look, Hierarchies.of(state, tag));
                 yield waiting.isPresent()
-                        ? new Going(waiting.get().sentence())
-                        : new Failed(tag + " is not in service on any node: " + placement.cause()
-                                + (placement.failedOn().isEmpty() ? "" : "; it failed on " + placement.failedOn())
-                                + ". Next: ark why " + tag);
+                        ? new Going(waiting.get().message())
+                        : new Failed(Message.of(
+                                "{} is not in service on any node: {}{}. Next: ark why {}",
+                                tag,
+                                placement.cause(),
+                                placement.failedOn().isEmpty()
+                                        ? ""
+                                        : Message.of("; it failed on {}", placement.failedOn()),
+                                tag));
             }
             case RELEASING -> {
                 var blocked = ReleaseProblems.blocked(look, tag);
                 yield blocked.isPresent()
-                        ? new Failed(blocked.get().sentence())
-                        : new Going(name + " is being removed on " + placement.owner());
+                        ? new Failed(blocked.get().message())
+                        : new Going(Message.of("{} is being removed on {}", name, placement.owner()));
             }
             case UNPROTECTED ->
-                new Failed(UnprotectedProblem.of(look, placement, name).sentence());
+                new Failed(UnprotectedProblem.of(look, placement, name).message());
             case PLACED -> placed(look, tag, on, members);
         };
     }
@@ -62,14 +86,24 @@ public sealed interface Progress {
                 .filter(t -> !look.stateOf(t).inService())
                 .toList();
         if (!waiting.isEmpty()) {
-            return new Going(tag + " is being restored on " + owner + ": " + (members.size() - waiting.size()) + " of "
-                    + members.size() + " in service, " + waiting.getFirst() + " next");
+            return new Going(Message.of(
+                    "{} is being restored on {}: {} of {} in service, {} next",
+                    tag,
+                    owner,
+                    members.size() - waiting.size(),
+                    members.size(),
+                    waiting.getFirst()));
         }
         if (on != null && !on.equals(owner)) {
-            return new Failed(tag + " is in service on " + owner + ", not on " + on + ": "
-                    + look.state().placementOf(tag).cause() + ". Next: ark why " + tag);
+            return new Failed(Message.of(
+                    "{} is in service on {}, not on {}: {}. Next: ark why {}",
+                    tag,
+                    owner,
+                    on,
+                    look.state().placementOf(tag).cause(),
+                    tag));
         }
-        return new Done(tag + " is in service on " + owner);
+        return new Done(Message.of("{} is in service on {}", tag, owner));
     }
 
     /** Until the resource and what needs it are out of service. */
@@ -77,43 +111,60 @@ public sealed interface Progress {
         var state = look.state();
         var placement = state.placementOf(tag);
         if (look.isWanted(tag)) {
-            return new Failed(tag + " was restored by another command. Next: ark events");
+            return new Failed(Message.of("{} was restored by another command. Next: ark events", tag));
         }
         var left = Hierarchies.withAncestors(state, tag).stream()
                 .filter(t -> look.stateOf(t).inService())
                 .toList();
         var blocked = ReleaseProblems.blocked(look, tag);
         if (blocked.isPresent()) {
-            return new Failed(blocked.get().sentence());
+            return new Failed(blocked.get().message());
         }
         if (placement.phase() == Phase.UNPROTECTED) {
-            return new Failed(UnprotectedProblem.of(look, placement, tag).sentence());
+            return new Failed(UnprotectedProblem.of(look, placement, tag).message());
         }
         if (!left.isEmpty() || placement.phase() == Phase.RELEASING) {
-            return new Going(tag + " is being removed on " + placement.owner()
-                    + (left.isEmpty() ? "" : ": still in service: " + Names.of(left)));
+            return new Going(Message.of(
+                    "{} is being removed on {}{}",
+                    tag,
+                    placement.owner(),
+                    left.isEmpty() ? "" : Message.of(": still in service: {}", Names.of(left))));
         }
-        return new Done(tag + " is out of service");
+        return new Done(Message.of("{} is out of service", tag));
     }
 
     /** Until all joined nodes have written a pushed kit; the others write it when they join. */
     static Progress pushed(ClusterSnapshot look, String name) {
         var kit = look.state().kits().pushed().get(name);
         if (kit == null) {
-            return new Failed("kit " + name + " is no longer pushed: another command stopped it. Next: ark events");
+            return new Failed(
+                    Message.of("kit {} is no longer pushed: another command stopped it. Next: ark events", name));
         }
         var all = look.state().nodes().keySet().stream().filter(kit::isFor).toList();
         var waitedFor =
                 all.stream().filter(n -> KitProblems.isWaitedFor(look, n, kit)).toList();
         if (!waitedFor.isEmpty()) {
-            return new Going("kit " + name + " is not yet written by " + Names.of(waitedFor));
+            return new Going(Message.of("kit {} is not yet written by {}", name, Names.of(waitedFor)));
         }
         var away = all.stream()
                 .filter(n -> Objects.requireNonNull(look.state().nodes().get(n)).presence() != MembershipState.JOINED)
                 .toList();
         var here = all.stream().filter(n -> !away.contains(n)).toList();
-        return new Done("kit " + name + " is on " + Names.of(here) + ", copied from " + kit.from()
-                + (away.isEmpty() ? "" : "; when they are back, also on " + Names.of(away)));
+        return new Done(Message.of(
+                "kit {} is on {}, copied from {}{}",
+                name,
+                Names.of(here),
+                kit.from(),
+                away.isEmpty() ? "" : Message.of("; when they are back, also on {}", Names.of(away))));
+    }
+
+    /** Until a node owns nothing, and these resources are in service again. */
+    static Progress drained(ClusterSnapshot look, NodeId node, List<Tag> services) {
+        return Stream.concat(Stream.of(empty(look, node)), services.stream().map(tag -> toService(look, tag, null)))
+                .filter(step -> !(step instanceof Done))
+                .findFirst()
+                .orElse(new Done(
+                        Message.of("{} is drained. To let it run resources again: ark node resume {}", node, node)));
     }
 
     /** Until a node owns nothing. */
@@ -123,7 +174,7 @@ public sealed interface Progress {
                 .map(Hierarchy::name)
                 .toList();
         return left.isEmpty()
-                ? new Done("no resources are left on " + node)
-                : new Going(node + " still has " + Names.of(left));
+                ? new Done(Message.of("no resources are left on {}", node))
+                : new Going(Message.of("{} still has {}", node, Names.of(left)));
     }
 }

@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.admin.NodeReport;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -51,13 +52,20 @@ public record QuorumView(
     }
 
     /** The warning in every view of a node without quorum. */
-    public String warning() {
-        if (voters == 0) {
-            return "NO CLUSTER: this node has not joined a cluster yet. Next: ark status.";
-        }
-        return "NO QUORUM: this node reaches " + reached + " of " + voters + " voters and needs " + needed
-                + (unheard.isEmpty() ? "" : "; not heard: " + String.join(" ", unheard))
-                + (gripReason.isEmpty() ? "" : "; " + gripReason)
-                + ". Nothing can be changed or moved from here, and this data may be out of date.";
+    public Message warning() {
+        return voters == 0
+                ? Message.of("NO CLUSTER: this node has not joined a cluster yet. Next: ark status.")
+                : Message.of("{}.", problem());
+    }
+
+    Message problem() {
+        return Message.of(
+                "NO QUORUM: this node reaches {} of {} voters and needs {}{}{}. Nothing can be changed or moved from"
+                        + " here, and this data may be out of date",
+                reached,
+                voters,
+                needed,
+                unheard.isEmpty() ? "" : Message.of("; not heard: {}", String.join(" ", unheard)),
+                gripReason.isEmpty() ? "" : Message.of("; {}", gripReason));
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.shell.view;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.ClusterNode;
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Timing;
 import io.genericark.core.TimingChange;
@@ -19,8 +20,9 @@ public final class ReconfigurationView {
             return new Progress.Going(text(look, change));
         }
         if (look.state().timing().equals(wanted)) {
-            return new Progress.Done("the cluster uses " + wanted.words()
-                    + ". Next: write that into ark.timing in the configuration of each node");
+            return new Progress.Done(Message.of(
+                    "the cluster uses {}. Next: write that into ark.timing in the configuration of each node",
+                    wanted.words()));
         }
         return new Progress.Failed(look.state().events().reversed().stream()
                 .filter(e -> e.subject().equals(look.state().cluster()) && e.severity() == Severity.WARNING)
@@ -29,16 +31,19 @@ public final class ReconfigurationView {
                 .orElse("another command has changed the timing. Next: ark events"));
     }
 
-    private static String text(ClusterSnapshot look, TimingChange change) {
+    private static Message text(ClusterSnapshot look, TimingChange change) {
         return switch (change.stage()) {
             case PROPOSED ->
-                "a change of the timing to " + change.to().words() + " waits for "
-                        + (unanswered(look, change).isEmpty()
-                                ? "the last change of voters to be confirmed"
-                                : "the answer of " + Names.of(unanswered(look, change)));
+                Message.of(
+                        "a change of the timing to {} waits for {}",
+                        change.to().words(),
+                        unanswered(look, change).isEmpty()
+                                ? Message.of("the last change of voters to be confirmed")
+                                : Message.of("the answer of {}", Names.of(unanswered(look, change))));
             case UNCONFIRMED ->
-                "the cluster uses " + change.to().words()
-                        + "; waiting until leases by the previous timing have run out";
+                Message.of(
+                        "the cluster uses {}; waiting until leases by the previous timing have run out",
+                        change.to().words());
         };
     }
 
@@ -59,7 +64,8 @@ public final class ReconfigurationView {
                 .map(change -> Problem.warning(
                         state.cluster(),
                         text(look, change),
-                        "ark node list; to withdraw it: ark cluster set timing " + command(state.timing())))
+                        Message.of(
+                                "ark node list; to withdraw it: ark cluster set timing {}", command(state.timing()))))
                 .toList();
     }
 

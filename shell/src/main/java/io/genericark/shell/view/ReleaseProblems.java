@@ -1,5 +1,6 @@
 package io.genericark.shell.view;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.ReleaseProgress;
 import io.genericark.core.Tag;
@@ -25,7 +26,7 @@ final class ReleaseProblems {
                         .map(e -> Problem.error(
                                 tag.value(),
                                 blocked(owner.value(), e.getKey().value(), e.getValue()),
-                                ReleaseProgress.next(owner, e.getKey()).text()));
+                                ReleaseProgress.next(owner, e.getKey())));
     }
 
     /**
@@ -58,29 +59,34 @@ final class ReleaseProblems {
         return left;
     }
 
-    private static String sentence(NodeId node, Tag tag, UnreleasedResource leftover) {
-        var idle = node + " starts nothing";
+    private static Message sentence(NodeId node, Tag tag, UnreleasedResource leftover) {
         return switch (leftover.until()) {
             case RELEASED ->
-                node + " could not release " + tag + ", which may still run there and is not started elsewhere; " + idle
-                        + ": " + leftover.why();
-            case CONFIRMED -> tag + " may still run on " + node + " and is not started elsewhere: " + leftover.why();
-            case OFF -> tag + " waits until " + node + " is confirmed off";
-            case NOTICED -> idle + " until it has stopped what is left of " + tag + ": " + leftover.why();
+                Message.of(
+                        "{} could not release {}, which may still run there and is not started elsewhere; {} starts"
+                                + " nothing: {}",
+                        node,
+                        tag,
+                        node,
+                        leftover.why());
+            case CONFIRMED -> blocked(node.value(), tag.value(), leftover.why());
+            case OFF -> Message.of("{} waits until {} is confirmed off", tag, node);
+            case NOTICED ->
+                Message.of("{} starts nothing until it has stopped what is left of {}: {}", node, tag, leftover.why());
         };
     }
 
-    private static String next(NodeId node, Tag tag, UnreleasedResource.Until until) {
+    private static Message next(NodeId node, Tag tag, UnreleasedResource.Until until) {
         return until == UnreleasedResource.Until.NOTICED
-                ? "if this does not change, restart the machine " + node
-                : UnreleasedResource.next(node, tag).text();
+                ? Message.of("if this does not change, restart the machine {}", node)
+                : UnreleasedResource.next(node, tag);
     }
 
-    static String blocked(String owner, String tag, String reason) {
-        return tag + " may still run on " + owner + " and is not started elsewhere: " + reason;
+    static Message blocked(String owner, String tag, String reason) {
+        return Message.of("{} may still run on {} and is not started elsewhere: {}", tag, owner, reason);
     }
 
-    static String next(String owner, String tag) {
-        return ReleaseProgress.next(new NodeId(owner), new Tag(tag)).text();
+    static Message next(String owner, String tag) {
+        return ReleaseProgress.next(new NodeId(owner), new Tag(tag));
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.shell.view;
 
 import io.genericark.admin.NodeReport;
 import io.genericark.core.Hierarchies;
+import io.genericark.core.Message;
 import io.genericark.core.Phase;
 import io.genericark.core.Resource;
 import io.genericark.core.ResourceState;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param state ISP, ISU, OSU, OSF or ILLSTATE, on the node that owns it
  * @param on the owner of its hierarchy; empty = none
- * @param checkedMillisAgo -1 = not known to the answering node
+ * @param checkedMillisAgo -1 = not known
  * @param running the action that runs now, when the answering node knows
  * @param doing {@code being restored}, {@code being removed}, {@code unprotected}, {@code returns to NODE in 5m}, or empty
  * @param priorities the nodes it is extended to
@@ -34,11 +35,13 @@ public record ResourceRow(
         long sinceMillisAgo,
         long checkedMillisAgo,
         String running,
-        String doing,
+        Message doing,
         String note,
         int depth,
         List<String> children,
         Map<String, Integer> priorities) {
+    private static final Message NOTHING = Message.of("");
+
     public ResourceRow {
         children = List.copyOf(children);
         priorities = new TreeMap<>(priorities);
@@ -61,7 +64,7 @@ public record ResourceRow(
                 look.stateOf(tag).name(),
                 Objects.toString(owner, ""),
                 look.millisSince(status.sinceMillis()),
-                local.map(NodeReport.LocalReport::checkedMillisAgo).orElse(-1L),
+                look.checkedMillisAgo(tag),
                 local.map(NodeReport.LocalReport::running).orElse(""),
                 doing(look, tag),
                 note(look, tag, status),
@@ -70,29 +73,30 @@ public record ResourceRow(
                 priorities);
     }
 
-    private static String doing(ClusterSnapshot look, Tag tag) {
+    private static Message doing(ClusterSnapshot look, Tag tag) {
         var phase = look.state().placementOf(tag).phase();
         var in = look.stateOf(tag).inService();
         if (look.stateOf(tag) == ResourceState.ILLSTATE) {
-            return ""; // its note says what is known
+            return NOTHING; // its note says what is known
         }
         if (phase == Phase.UNPROTECTED) {
-            return "unprotected";
+            return Message.of("unprotected");
         }
         if (phase == Phase.RELEASING) {
-            return in ? "being removed" : "";
+            return in ? Message.of("being removed") : NOTHING;
         }
         if (phase == Phase.PLACED && look.isWanted(tag) != in) {
-            return in ? "being removed" : "being restored";
+            return Message.of(in ? "being removed" : "being restored");
         }
-        return tag.equals(Hierarchies.of(look.state(), tag).name()) ? switchback(look, tag) : "";
+        return tag.equals(Hierarchies.of(look.state(), tag).name()) ? switchback(look, tag) : NOTHING;
     }
 
-    private static String switchback(ClusterSnapshot look, Tag tag) {
+    private static Message switchback(ClusterSnapshot look, Tag tag) {
         return look.countdown(tag)
                 .filter(_ -> look.state().placementOf(tag).phase() == Phase.PLACED)
-                .map(countdown -> "returns to " + countdown.node() + " " + DurationText.in(look.millisLeft(countdown)))
-                .orElse("");
+                .map(countdown ->
+                        Message.of("returns to {} {}", countdown.node(), DurationText.in(look.millisLeft(countdown))))
+                .orElse(NOTHING);
     }
 
     private static String note(ClusterSnapshot look, Tag tag, ResourceStatus status) {

@@ -1,6 +1,7 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 
 /** The progress of a change of the store. */
@@ -15,8 +16,8 @@ public final class StoreChangeView {
         if (chosen != null) {
             return new Progress.Going(
                     chosen.isFound(state)
-                            ? "both nodes have found " + chosen.address() + "; it votes in a few seconds"
-                            : "both nodes look for " + chosen.address());
+                            ? Message.of("both nodes have found {}; it votes in a few seconds", chosen.address())
+                            : Message.of("both nodes look for {}", chosen.address()));
         }
         var dropped = state.events().reversed().stream()
                 .filter(event -> event.text().contains("the store"))
@@ -24,11 +25,12 @@ public final class StoreChangeView {
                 .filter(event -> event.severity() == Severity.WARNING)
                 .map(ClusterEvent::text);
         if (dropped.isPresent() || voting == null) {
-            return new Progress.Failed(
-                    dropped.orElse("the store was not added: another command has undone this") + ". Next: ark events");
+            return new Progress.Failed(Message.of(
+                    "{}. Next: ark events",
+                    dropped.orElse("the store was not added: another command has undone this")));
         }
         return state.votersConfirmed().containsAll(state.nodes().keySet())
-                ? new Progress.Done("the store " + voting.place() + " votes")
-                : new Progress.Going("both nodes confirm that " + voting.place() + " votes");
+                ? new Progress.Done(Message.of("the store {} votes", voting.place()))
+                : new Progress.Going(Message.of("both nodes confirm that {} votes", voting.place()));
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.shell.view;
 
+import io.genericark.core.Message;
 import io.genericark.core.Placement;
 import io.genericark.core.Tag;
 import io.genericark.core.UnprotectedServices;
@@ -13,9 +14,12 @@ final class UnprotectedProblem {
         var owner = Objects.requireNonNull(placement.owner());
         return Problem.warning(
                 name.value(),
-                name + " is unprotected since ark was stopped on " + owner + ", "
-                        + DurationText.ago(look.millisSince(placement.sinceMillis()))
-                        + ": no other node takes it over, even if that machine dies",
-                UnprotectedServices.next(owner).text());
+                Message.of(
+                        "{} is unprotected since ark was stopped on {}, {}: no other node takes it over, even if"
+                                + " that machine dies",
+                        name,
+                        owner,
+                        DurationText.ago(look.millisSince(placement.sinceMillis()))),
+                UnprotectedServices.next(owner));
     }
 }

@@ -175,7 +175,7 @@ public record WhyView(String subject, String answer, List<String> facts, List<Cl
             case "maintenance" ->
                 row.node() + " is in maintenance: its resources are not checked, recovered or moved. Next: ark node"
                         + " maintenance " + row.node() + " off";
-            default -> row.presenceText(look);
+            default -> row.presenceText(look).text();
         };
     }
 

@@ -132,6 +132,7 @@ final class World {
         hypervisor.start();
         disks.start();
         new ExitingProcesses(this).start();
+        RepairRequests.schedule(this);
         new StoreFaults(this).start();
         new StoreChanger(this, operator).start();
         until(plan.faultsMillis() * 1_000_000);

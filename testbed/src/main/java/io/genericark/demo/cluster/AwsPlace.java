@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class AwsPlace implements AutoCloseable {
     public static final String VIP = "10.99.0.10";
 
-    private static final List<String> REGIONS = List.of("ap-northeast-1", "us-west-2", "eu-central-1");
+    public static final List<String> REGIONS = List.of("ap-northeast-1", "us-west-2", "eu-central-1");
 
     private final AwsWorld world = new AwsWorld();
     private final AwsSim sim = AwsSim.start(world);

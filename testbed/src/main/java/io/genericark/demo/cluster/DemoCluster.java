@@ -303,6 +303,11 @@ public final class DemoCluster implements AutoCloseable {
         servers.forEach(pid -> Signals.process(pid, Signals.Signal.KILL));
     }
 
+    /** Whether its node process runs and is not frozen. */
+    public boolean isAwake(NodeId node) {
+        return process(node).isAwake();
+    }
+
     public void freeze(NodeId node) {
         timeline.tell("demo", "SIGSTOP to the node process of " + node);
         process(node).freeze();

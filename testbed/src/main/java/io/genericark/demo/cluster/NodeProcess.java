@@ -28,6 +28,7 @@ final class NodeProcess {
     private final Mark mark;
     private final Mark demo;
     private @Nullable Process process;
+    private boolean isFrozen;
 
     NodeProcess(NodeId node, NodeFiles files, Installation installation, Map<String, String> environment, Mark demo) {
         this.node = node;
@@ -60,6 +61,7 @@ final class NodeProcess {
         demo.putInto(builder.environment());
         mark.putInto(builder.environment());
         process = builder.start();
+        isFrozen = false;
     }
 
     private List<String> command() {
@@ -96,9 +98,15 @@ final class NodeProcess {
     /** SIGSTOP to the node process alone; kit-host, guard and services run on. */
     synchronized void freeze() {
         Signals.process(pid(), Signals.Signal.STOP);
+        isFrozen = true;
+    }
+
+    synchronized boolean isAwake() {
+        return isRunning() && !isFrozen;
     }
 
     synchronized void thaw() {
+        isFrozen = false;
         if (isRunning()) {
             Signals.process(pid(), Signals.Signal.CONT);
         }

@@ -84,6 +84,21 @@ public final class PeeredRegions {
         }
     }
 
+    /** Deletes the route to the VIP from the table of the clients who are asked, without a call; returns the id of that table. */
+    public String deleteRouteOfClients() {
+        var table = sites.getLast().clientsTable();
+        table.target(VIP).ifPresent(old -> table.deleteRoute(VIP));
+        return table.id().value();
+    }
+
+    /** Undoes that. The route leads to the transit gateway; if the VIP is in that region itself, the kit corrects it. */
+    public void restoreRouteOfClients() {
+        var site = sites.getLast();
+        if (site.clientsTable().target(VIP).isEmpty()) {
+            site.clientsTable().route(VIP, site.gateway().id());
+        }
+    }
+
     private static Optional<TransitAttachmentId> target(SimTransitTable table) {
         return table.routes().stream()
                 .filter(route -> route.destination().equals(Cidr.of(VIP)))

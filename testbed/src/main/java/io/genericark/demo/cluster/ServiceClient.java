@@ -1,14 +1,19 @@
 package io.genericark.demo.cluster;
 
 import io.genericark.core.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * A client that asks for the service 20 times a second: its {@link Way} says whose instance gets the packet, and that node's
@@ -16,7 +21,9 @@ import java.util.function.Supplier;
  */
 public final class ServiceClient implements AutoCloseable {
     private static final long EVERY_MILLIS = 50;
-    private static final int TIMEOUT_MILLIS = 1_000;
+    /** A slow answer on a busy machine is still an answer; where nothing serves, the connection is refused at once. */
+    private static final int TIMEOUT_MILLIS = 10_000;
+
     private static final double NANOS = 1e9;
 
     private final String asked;
@@ -30,8 +37,10 @@ public final class ServiceClient implements AutoCloseable {
     private Optional<NodeId> last = Optional.empty();
     private boolean down = true;
     private long requests;
+    private Duration lastOutage = Duration.ZERO;
+    private final NavigableMap<Long, Optional<NodeId>> changes = new TreeMap<>();
 
-    private record Answer(long sentNanos, long receivedNanos) {}
+    private record Answer(NodeId by, long sentNanos, long receivedNanos) {}
 
     ServiceClient(
             String asked,
@@ -57,7 +66,7 @@ public final class ServiceClient implements AutoCloseable {
         for (var attempt = 0; attempt < tries; attempt++) {
             node = way.get();
             if (node.isPresent() && answers(node.get())) {
-                answered(node.get(), new Answer(sent, System.nanoTime()));
+                answered(new Answer(node.get(), sent, System.nanoTime()));
                 return;
             }
         }
@@ -70,13 +79,19 @@ public final class ServiceClient implements AutoCloseable {
                 .equals(Optional.of(node.value()));
     }
 
-    private synchronized void answered(NodeId node, Answer answer) {
+    private synchronized void answered(Answer answer) {
         if (clock.isShutdown()) {
             return;
+        }
+        var node = answer.by();
+        if (down && !answers.isEmpty()) {
+            lastOutage =
+                    Duration.ofNanos(answer.receivedNanos() - answers.getLast().receivedNanos());
         }
         requests++;
         if (down || !last.equals(Optional.of(node))) {
             timeline.tell("client", asked + " answers: " + node);
+            changes.put(answer.receivedNanos(), Optional.of(node));
         }
         down = false;
         last = Optional.of(node);
@@ -90,6 +105,7 @@ public final class ServiceClient implements AutoCloseable {
         requests++;
         var newest = answers.isEmpty() ? Long.MIN_VALUE : answers.getLast().sentNanos;
         if (!down && sentNanos > newest) {
+            changes.put(sentNanos, Optional.empty());
             down = true;
             timeline.tell(
                     "client",
@@ -101,6 +117,21 @@ public final class ServiceClient implements AutoCloseable {
     /** Who answered last, while it is answered. */
     public synchronized Optional<NodeId> answeredBy() {
         return down ? Optional.empty() : last;
+    }
+
+    /** Who answered at each of the last moments that are this far apart, oldest first. The time before the first answer is left out. */
+    public synchronized List<Optional<NodeId>> recentAnswers(Duration apart, int count) {
+        var now = System.nanoTime();
+        return LongStream.range(0, count)
+                .mapToObj(i -> now - (count - 1 - i) * apart.toNanos())
+                .flatMap(at -> Stream.ofNullable(changes.floorEntry(at)))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** The time between the answers before and after the last outage that has ended; zero before the first. */
+    public synchronized Duration lastOutage() {
+        return lastOutage;
     }
 
     /** How many requests were answered so far. */

@@ -17,7 +17,7 @@ import java.util.Map;
  * One of several regions: a transit gateway, and attached to it a VPC with nodes and clients in subnets of their own. Its main route
  * table is that of the attachment's subnets. Thread-safe.
  *
- * @param tables of the VPC
+ * @param tables of the VPC: the main one, that of the nodes, that of the clients, and further ones
  * @param gatewayTables the one that attachments are associated with is the first
  */
 record Site(
@@ -64,6 +64,10 @@ record Site(
 
     String name() {
         return region.name();
+    }
+
+    SimRouteTable clientsTable() {
+        return tables.get(2);
     }
 
     /** A new instance for a node. */

@@ -9,6 +9,7 @@ import io.genericark.demo.cluster.Way;
 import io.genericark.process.ClassArchives;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -37,8 +38,17 @@ public final class DemoPrompt {
         this.mischief = new Mischief(cluster);
     }
 
+    /** What there is besides the prompt. */
+    public enum Extra {
+        NOTHING,
+        /** The page in the browser, and three regions to show on it. */
+        PAGE
+    }
+
     /** Starts a cluster and hands it to whoever sits at the terminal. */
-    public static void run(List<NodeId> nodes, Installation installation) throws IOException {
+    public static void run(List<NodeId> nodes, Installation installation, Extra extra)
+            throws IOException, InterruptedException {
+        var way = extra == Extra.PAGE ? Way.CROSS_REGION : Way.ROUTE_TABLE;
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             var reader = LineReaderBuilder.builder()
                     .appName("ark-demo")
@@ -46,28 +56,45 @@ public final class DemoPrompt {
                     .completer(new DemoCompleter(nodes))
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .build();
-            try (var cluster =
-                            DemoCluster.start(nodes, Way.ROUTE_TABLE, installation, new Timeline(reader::printAbove));
+            try (var cluster = DemoCluster.start(nodes, way, installation, new Timeline(reader::printAbove));
                     var live = new LiveLine(cluster, terminal)) {
                 live.start();
-                new DemoPrompt(terminal, reader, live, installation, cluster).loop();
+                new DemoPrompt(terminal, reader, live, installation, cluster).serve(extra);
             }
         }
     }
 
-    private void loop() {
+    private void serve(Extra extra) throws IOException, InterruptedException {
         reader.printAbove(Mischief.HELP);
+        if (extra == Extra.NOTHING) {
+            loop();
+            return;
+        }
+        try (var _ = DemoPage.serve(
+                cluster, link -> reader.printAbove("Open this link in a browser; it works once: " + link))) {
+            if (loop() == End.OF_INPUT && terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+                new CountDownLatch(1).await(); // started without a terminal: the page is all there is, until a signal
+            }
+        }
+    }
+
+    private enum End {
+        ASKED_FOR,
+        OF_INPUT
+    }
+
+    private End loop() {
         while (true) {
             try {
                 var line = reader.readLine("ark demo> ").strip();
                 if (line.equals("exit") || line.equals("quit")) {
-                    return;
+                    return End.ASKED_FOR;
                 }
                 obey(line);
             } catch (UserInterruptException ctrlC) {
                 reader.printAbove("to end the demo: exit");
             } catch (EndOfFileException ctrlD) {
-                return;
+                return End.OF_INPUT;
             }
         }
     }

@@ -1,0 +1,106 @@
+package io.genericark.node;
+
+import io.genericark.api.Preflight;
+import io.genericark.core.Action;
+import io.genericark.core.ClusterState;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Hierarchies;
+import io.genericark.core.KitCompatibility;
+import io.genericark.core.NodeId;
+import io.genericark.core.Resource;
+import io.genericark.kithost.protocol.FromHost;
+import io.genericark.kithost.protocol.KitAction;
+import io.genericark.rehearsal.RehearsalFindings;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** Rehearses one resource with its kit: the plan of a restore on this node, and the deep preflight. Changes nothing; blocks. */
+record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHosts) implements RehearsalRounds.Kits {
+    private static final long PATIENCE_MILLIS = 5_000;
+
+    @Override
+    public RehearsalFindings rehearse(Resource resource) throws InterruptedException {
+        if (needsItsChildren(resource)) {
+            return RehearsalFindings.NONE;
+        }
+        return ask(resource, KitAction.PLAN).plus(ask(resource, KitAction.DEEP_PREFLIGHT));
+    }
+
+    /** What a kit checks on this machine may exist only while the children of the resource are in service here. */
+    private boolean needsItsChildren(Resource resource) {
+        var now = state.get();
+        var name = KitCompatibility.bare(resource.kit());
+        var usesAws = kitHosts.kits().kits().stream()
+                .anyMatch(kit ->
+                        kit.descriptor().name().equals(name) && !kit.policy().isEmpty());
+        return !usesAws
+                && !Hierarchies.children(now, resource.tag()).stream()
+                        .allMatch(child -> now.statusOf(child, self).state().inService());
+    }
+
+    private RehearsalFindings ask(Resource resource, KitAction action) throws InterruptedException {
+        var placement = state.get().placementOf(resource.tag());
+        var parameters =
+                self.equals(placement.owner()) ? placement.parametersOn(self, resource) : resource.parametersOn(self);
+        var timeoutMillis = resource.policy().timeoutMillis(Action.QUICK_CHECK);
+        try {
+            return findings(
+                    action,
+                    kitHosts.inspect(
+                                    resource.tag().value(),
+                                    resource.id(),
+                                    resource.kit(),
+                                    action,
+                                    parameters,
+                                    timeoutMillis)
+                            .get(
+                                    2 * timeoutMillis + PATIENCE_MILLIS,
+                                    TimeUnit.MILLISECONDS)); // it may wait for a quickCheck
+        } catch (TimeoutException e) {
+            return unchecked(action, "the kit did not answer in time");
+        } catch (ExecutionException e) {
+            return unchecked(
+                    action,
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        }
+    }
+
+    static RehearsalFindings findings(KitAction action, FromHost.Finished finished) {
+        return switch (finished.outcome()) {
+            case OK ->
+                new RehearsalFindings(
+                        finished.plan().stream()
+                                .flatMap(plan -> plan.steps().stream())
+                                .map(KitDiagnostics::line)
+                                .toList(),
+                        KitDiagnostics.problems(finished.findings())
+                                .map(KitDiagnostics::cut)
+                                .toList(),
+                        finished.findings().stream()
+                                .filter(finding -> finding.severity() == Preflight.Severity.UNKNOWN)
+                                .map(finding -> KitDiagnostics.cut(
+                                        Diagnostic.warning(finding.what(), finding.why(), finding.next())))
+                                .toList());
+            case UNSUPPORTED -> RehearsalFindings.NONE;
+            // the problems that this hides are not fixed
+            case DENIED, BROKEN, NOT_STARTED ->
+                new RehearsalFindings(
+                        List.of(),
+                        List.of(Diagnostic.error(
+                                "its " + action.word() + " failed", KitDiagnostics.cut(finished.reason()), "")),
+                        unchecked(action, "it failed").unchecked());
+            case HEALTHY, DRIFTED, FAILED, UNKNOWN, UNANSWERED, TRANSIENT, INDETERMINATE, TIMED_OUT, CANCELLED ->
+                unchecked(action, finished.reason());
+        };
+    }
+
+    private static RehearsalFindings unchecked(KitAction action, String why) {
+        var what = action == KitAction.PLAN ? RehearsalFindings.PLAN : "its preflight";
+        return new RehearsalFindings(
+                List.of(), List.of(), List.of(Diagnostic.warning(what, KitDiagnostics.cut(why), "")));
+    }
+}

@@ -1,0 +1,106 @@
+package io.genericark.rehearsal;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares each rehearsal of a resource with a baseline. The first rehearsal is the baseline: a subnet that never reached the VIP may not
+ * need to. A fixed problem leaves the baseline, so that its return is reported; a new one enters it only when an operator accepts it.
+ *
+ * @param baseline the keys of accepted problems, and of what could never be checked
+ * @param current the keys of the last rehearsal
+ */
+public record RehearsalComparison(RehearsedResource last, SortedSet<String> baseline, SortedSet<String> current) {
+    private static final String UNCHECKED = "UNCHECKED ";
+
+    static RehearsalComparison first(Tag tag, long atMillis, RehearsalFindings found) {
+        return of(tag, atMillis, found, found.problems(), keys(found));
+    }
+
+    /** A rehearsal that could check less than usual fixes nothing: what was worse stays so. */
+    RehearsalComparison then(long atMillis, RehearsalFindings found) {
+        if (found.unchecked().stream().allMatch(each -> baseline.contains(UNCHECKED + each.what()))) {
+            var remaining = new TreeSet<>(keys(found));
+            remaining.removeIf(key -> !isAccepted(key, baseline));
+            return of(last.tag(), atMillis, found, found.problems(), remaining);
+        }
+        var seen = keys(found);
+        var unrefuted = last.worse().stream().filter(problem -> !seen.contains(key(problem)));
+        return of(
+                last.tag(),
+                atMillis,
+                found,
+                Stream.concat(unrefuted, found.problems().stream()).toList(),
+                baseline);
+    }
+
+    private static RehearsalComparison of(
+            Tag tag, long atMillis, RehearsalFindings found, List<Diagnostic> problems, SortedSet<String> baseline) {
+        var errorsFirst = problems.stream()
+                .sorted(Comparator.comparing(problem -> problem.severity() != Severity.ERROR))
+                .toList();
+        var worse = errorsFirst.stream()
+                .filter(problem -> !isAccepted(key(problem), baseline))
+                .toList();
+        var known = errorsFirst.stream()
+                .filter(problem -> isAccepted(key(problem), baseline))
+                .toList();
+        var leftOut = Math.max(0, worse.size() - RehearsedResource.LISTED)
+                + Math.max(0, known.size() - RehearsedResource.LISTED);
+        return new RehearsalComparison(
+                new RehearsedResource(
+                        tag, atMillis, found.plan().size(), found.plan(), worse, known, found.unchecked(), leftOut),
+                baseline,
+                keys(new RehearsalFindings(List.of(), problems, found.unchecked())));
+    }
+
+    RehearsalComparison accepted() {
+        var all = Stream.concat(last.worse().stream(), last.known().stream()).toList();
+        var leftOut =
+                last.leftOut() + Math.min(last.worse().size(), Math.max(0, all.size() - RehearsedResource.LISTED));
+        var both = new TreeSet<>(baseline);
+        both.addAll(current);
+        return new RehearsalComparison(
+                new RehearsedResource(
+                        last.tag(),
+                        last.atMillis(),
+                        last.changes(),
+                        last.plan(),
+                        List.of(),
+                        all,
+                        last.unchecked(),
+                        leftOut),
+                both,
+                current);
+    }
+
+    /** Whether something is worse than the baseline, or could not be checked this time. */
+    boolean isOpen() {
+        return !current.stream().allMatch(key -> isAccepted(key, baseline));
+    }
+
+    /** An error that has become a warning is better, not worse. */
+    private static boolean isAccepted(String key, Set<String> baseline) {
+        return baseline.contains(key)
+                || baseline.contains(key.replaceFirst("^" + Severity.WARNING, Severity.ERROR.name()));
+    }
+
+    private static SortedSet<String> keys(RehearsalFindings found) {
+        return Stream.concat(
+                        found.problems().stream().map(RehearsalComparison::key),
+                        found.unchecked().stream().map(each -> UNCHECKED + each.what()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static String key(Diagnostic problem) {
+        return problem.severity() + " " + problem.what();
+    }
+}

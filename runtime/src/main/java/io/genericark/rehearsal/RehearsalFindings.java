@@ -1,0 +1,33 @@
+package io.genericark.rehearsal;
+
+import io.genericark.core.Diagnostic;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the kit of a resource has found in one rehearsal.
+ *
+ * @param plan what a restore on this node would change
+ * @param unchecked what could not be checked, each with the reason
+ */
+public record RehearsalFindings(List<String> plan, List<Diagnostic> problems, List<Diagnostic> unchecked) {
+    public static final RehearsalFindings NONE = new RehearsalFindings(List.of(), List.of(), List.of());
+
+    /** Among {@code unchecked} when the kit could not make its plan. */
+    public static final String PLAN = "its plan";
+
+    public RehearsalFindings {
+        plan = List.copyOf(plan);
+        problems = List.copyOf(problems);
+        unchecked = List.copyOf(unchecked);
+    }
+
+    public RehearsalFindings plus(RehearsalFindings other) {
+        return new RehearsalFindings(
+                both(plan, other.plan), both(problems, other.problems), both(unchecked, other.unchecked));
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+}

@@ -1,0 +1,69 @@
+package io.genericark.rehearsal;
+
+import io.genericark.core.Tag;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * All that a node remembers of its rehearsals.
+ *
+ * @param days oldest first
+ */
+public record RehearsalLog(SortedMap<Tag, RehearsalComparison> resources, List<RehearsalDay> days) {
+    public static final RehearsalLog EMPTY = new RehearsalLog(new TreeMap<>(), List.of());
+
+    /** Enough for a report on the same month of last year. */
+    private static final int DAYS_KEPT = 400;
+
+    public RehearsalLog {
+        resources = Collections.unmodifiableSortedMap(new TreeMap<>(resources));
+        days = List.copyOf(days);
+    }
+
+    /** With one more rehearsal of a resource. */
+    public RehearsalLog with(Tag tag, ZonedDateTime at, RehearsalFindings found) {
+        var atMillis = at.toInstant().toEpochMilli();
+        var before = resources.get(tag);
+        var now = before == null ? RehearsalComparison.first(tag, atMillis, found) : before.then(atMillis, found);
+        var next = new TreeMap<>(resources);
+        next.put(tag, now);
+        return new RehearsalLog(next, daysWith(at.toLocalDate().toString(), now.last()));
+    }
+
+    private List<RehearsalDay> daysWith(String date, RehearsedResource result) {
+        var next = new ArrayList<>(days);
+        var today = !next.isEmpty() && next.getLast().date().equals(date) ? next.removeLast() : RehearsalDay.on(date);
+        next.add(today.with(result));
+        return next.subList(Math.max(0, next.size() - DAYS_KEPT), next.size());
+    }
+
+    /** The problems of these resources are their baseline from now on. */
+    public RehearsalLog accepting(Set<Tag> tags) {
+        var next = new TreeMap<>(resources);
+        tags.forEach(tag -> next.computeIfPresent(tag, (_, comparison) -> comparison.accepted()));
+        return new RehearsalLog(next, days);
+    }
+
+    /** Without other resources than these. */
+    public RehearsalLog retaining(Set<Tag> tags) {
+        var next = new TreeMap<>(resources);
+        return next.keySet().retainAll(tags) ? new RehearsalLog(next, days) : this;
+    }
+
+    public List<RehearsedResource> latest() {
+        return resources.values().stream().map(RehearsalComparison::last).toList();
+    }
+
+    /** The resources that are worse than their baseline, or could not be checked as usual. */
+    public List<Tag> open() {
+        return resources.values().stream()
+                .filter(RehearsalComparison::isOpen)
+                .map(each -> each.last().tag())
+                .toList();
+    }
+}

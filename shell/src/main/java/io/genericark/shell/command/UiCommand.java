@@ -1,0 +1,135 @@
+package io.genericark.shell.command;
+
+import io.genericark.core.Message;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.ui.PageApi;
+import io.genericark.shell.ui.PageServer;
+import io.genericark.shell.ui.PemFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "ui",
+        description = {
+            "Serves a page that shows the cluster in the browser, until Ctrl-C.",
+            "Prints a link that works once and carries your rights. Another address than loopback needs TLS."
+        })
+final class UiCommand implements Callable<Integer> {
+    private static final int HIGHEST_PORT = 65_535;
+
+    private final Ark ark;
+
+    @Option(names = "--listen", paramLabel = "ADDRESS", description = "the address to listen on; default: 127.0.0.1")
+    private String listen = "127.0.0.1";
+
+    @Option(names = "--port", paramLabel = "PORT", description = "0 for any free one; default: 7780")
+    private int port = 7780;
+
+    @Option(
+            names = "--name",
+            paramLabel = "HOST",
+            description = "the name that browsers use for this machine; default: the address")
+    private @Nullable String name;
+
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "the certificate and its chain, as PEM")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "its private key, as PEM")
+    private @Nullable Path key;
+
+    @Option(names = "--read-only", description = "the page changes nothing, whatever your rights are")
+    private boolean readOnly;
+
+    UiCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var address = address();
+        var node = ark.node();
+        node.look(); // a wrong socket is reported here, not in the browser
+        var time = ark.console().time();
+        var api = new PageApi(
+                () -> node,
+                new PageCommands(),
+                readOnly ? PageApi.Rights.READ_ONLY : PageApi.Rights.AS_THE_USER,
+                Optional.empty(),
+                time);
+        try (var _ = PageServer.start(address, api, time, this::announce)) {
+            ark.tell(
+                    "The link works once and carries your rights; the next one appears when it is used. Ctrl-C ends the"
+                            + " page.");
+            new CountDownLatch(1).await();
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "cannot listen on {}, port {}: {}. Next: ark ui --port 0", listen, port, e.getMessage()));
+        } catch (InterruptedException ctrlC) {
+            ark.tell("the page is no longer served");
+        }
+        return Exit.OK.code();
+    }
+
+    private void announce(URI link) {
+        ark.console().out().println(link);
+        ark.console().out().flush();
+    }
+
+    private PageServer.Address address() {
+        if (port < 0 || port > HIGHEST_PORT) {
+            throw new CommandFailure(Exit.USAGE, Message.of("--port must be from 0 to {}, not {}", HIGHEST_PORT, port));
+        }
+        var socket = new InetSocketAddress(listen, port);
+        var address = socket.getAddress();
+        if (address == null) {
+            throw new CommandFailure(Exit.USAGE, Message.of("--listen: {} is no address, or not a known name", listen));
+        }
+        if ((certificate == null) != (key == null)) {
+            throw new CommandFailure(Exit.USAGE, "TLS needs both --tls-cert FILE and --tls-key FILE");
+        }
+        if (certificate == null && !address.isLoopbackAddress()) {
+            throw new CommandFailure(
+                    Exit.USAGE,
+                    Message.of(
+                            "on {}, others could read the link and use your rights. Next: add --tls-cert FILE --tls-key FILE,"
+                                    + " or use a tunnel: ssh -L {}:127.0.0.1:{} HOST",
+                            listen,
+                            port,
+                            port));
+        }
+        var tls = certificate == null || key == null
+                ? Optional.<SSLContext>empty()
+                : Optional.of(PemFiles.serverContext(certificate, key));
+        return new PageServer.Address(socket, host(address), tls);
+    }
+
+    private String host(InetAddress address) {
+        if (name == null && address.isAnyLocalAddress()) {
+            throw new CommandFailure(
+                    Exit.USAGE,
+                    Message.of("{} is no address for a link. Next: add --name HOST, as in the certificate", listen));
+        }
+        var host = name == null ? listen : name;
+        if (host.matches("[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
+            return "[" + host + "]";
+        }
+        if (!host.matches("[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+\\]")) {
+            throw new CommandFailure(
+                    Exit.USAGE, Message.of("--name: '{}' is not a host name; leave out scheme and port", host));
+        }
+        return host;
+    }
+}

@@ -1,0 +1,304 @@
+package io.genericark.shell.ui;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.genericark.codec.Codec;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.shell.render.Language;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.Time;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializerBase;
+
+/** Serves the page. Its files are public; everything about the cluster needs a session. Each request has a thread of its own. */
+public final class PageServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
+    private static final int LONGEST_BODY = 4096;
+    private static final String API = "/api/";
+    private static final Map<String, String> HEADERS = Map.of(
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+            "X-Content-Type-Options",
+            "nosniff",
+            "Cross-Origin-Resource-Policy",
+            "same-origin",
+            "Referrer-Policy",
+            "same-origin",
+            "Cache-Control",
+            "no-store");
+
+    /**
+     * Where the page is served.
+     *
+     * @param name the host in links; on loopback, the usual names of that are accepted, too
+     */
+    public record Address(InetSocketAddress socket, String name, Optional<SSLContext> tls) {}
+
+    private record Refusal(Message error) {}
+
+    private record Key(String key) {}
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final PageApi api;
+    private final Time time;
+    private final SameOrigin origin;
+    private final Sessions sessions;
+    private final String cookieName;
+    private final Map<Language, JsonMapper> mappers = new EnumMap<>(Language.class);
+
+    private PageServer(HttpServer server, Address address, PageApi api, Time time, Consumer<URI> links) {
+        this.server = server;
+        this.api = api;
+        this.time = time;
+        var name = address.name().toLowerCase(Locale.ROOT);
+        var names = new HashSet<>(Set.of(name));
+        if (Objects.requireNonNull(address.socket().getAddress()).isLoopbackAddress()) {
+            names.addAll(Set.of("localhost", "127.0.0.1", "[::1]"));
+        }
+        origin = new SameOrigin(address.tls().isPresent() ? "https" : "http", names);
+        var port = server.getAddress().getPort();
+        var base = origin.scheme() + "://" + name + ":" + port;
+        // in the fragment, which no proxy logs and no preview of a link spends
+        sessions = new Sessions(time, token -> links.accept(URI.create(base + "/#" + token)));
+        cookieName = "ark-session-" + randomSuffix();
+        for (var language : Language.values()) {
+            mappers.put(language, mapper(language));
+        }
+    }
+
+    /** Tunnels to several nodes end at the same host, and may have the same port at their other end. */
+    private static String randomSuffix() {
+        return Integer.toHexString(ThreadLocalRandom.current().nextInt());
+    }
+
+    /** @param links gets each one-time link, the first before this returns */
+    public static PageServer start(Address address, PageApi api, Time time, Consumer<URI> links) throws IOException {
+        // read once by the JDK: a client that stalls must not keep a connection for ever
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
+        System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "500");
+        var page = new PageServer(bind(address), address, api, time, links);
+        page.server.createContext("/", page::handle);
+        page.server.setExecutor(page.threads);
+        page.server.start();
+        page.sessions.issueLink();
+        return page;
+    }
+
+    private static HttpServer bind(Address address) throws IOException {
+        if (address.tls().isEmpty()) {
+            return HttpServer.create(address.socket(), 0);
+        }
+        var secure = HttpsServer.create(address.socket(), 0);
+        secure.setHttpsConfigurator(new HttpsConfigurator(address.tls().get()));
+        return secure;
+    }
+
+    private static JsonMapper mapper(Language language) {
+        var translating = new ToStringSerializerBase(Message.class) {
+            @Override
+            public String valueToString(Object message) {
+                return language.text((Message) message);
+            }
+        };
+        return Codec.mapper()
+                .rebuild()
+                .addModule(new SimpleModule("ark-page").addSerializer(Message.class, translating))
+                .build();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            HEADERS.forEach(exchange.getResponseHeaders()::set);
+            try {
+                respond(exchange);
+            } catch (CommandFailure e) {
+                refuse(exchange, status(e.exit()), e.message());
+            } catch (RuntimeException e) {
+                LOG.error("a request of the page failed unexpectedly; please report it", e);
+                refuse(
+                        exchange,
+                        HttpURLConnection.HTTP_INTERNAL_ERROR,
+                        Message.of("ark ui failed unexpectedly; its output says why"));
+            }
+        }
+    }
+
+    private void respond(HttpExchange exchange) throws IOException {
+        var headers = exchange.getRequestHeaders();
+        var host = headers.getFirst("Host");
+        var method = exchange.getRequestMethod();
+        var path = String.valueOf(exchange.getRequestURI().getRawPath());
+        if (host == null || !origin.isOwnHost(host)) {
+            throw new CommandFailure(
+                    Exit.NOT_PERMITTED,
+                    "this page is not served under that name. Next: use the printed link, or ark ui --name HOST");
+        }
+        if (!origin.isOwnOrigin(method, host, headers.getFirst("Origin"))) {
+            throw new CommandFailure(Exit.NOT_PERMITTED, "only this page itself may send requests");
+        }
+        if (method.equals("GET") && !path.startsWith(API)) {
+            var file = PageFiles.find(path).orElseThrow(PageServer::notFound);
+            send(exchange, HttpURLConnection.HTTP_OK, file.type(), file.bytes());
+        } else if (method.equals("POST") && path.equals(API + "session")) {
+            logIn(exchange);
+        } else if (sessions.use(
+                new Sessions.Session(cookie(headers), Objects.toString(headers.getFirst("X-Ark-Key"), "")))) {
+            send(exchange, HttpURLConnection.HTTP_OK, answer(exchange, method + " " + path));
+        } else {
+            refuse(
+                    exchange,
+                    HttpURLConnection.HTTP_UNAUTHORIZED,
+                    Message.of(
+                            "Each link works once, within an hour. Next: open the newest link that ark ui has printed"));
+        }
+    }
+
+    private Object answer(HttpExchange exchange, String request) throws IOException {
+        var body = body(exchange);
+        return switch (request) {
+            case "GET /api/overview" -> api.overview();
+            case "GET /api/history" -> api.history(query(exchange, "operation"), time.nowMillis());
+            case "POST /api/plan" -> api.plan(new Tag(field(body, "tag")), new NodeId(field(body, "node")));
+            case "POST /api/action" ->
+                api.act(action(field(body, "action")), field(body, "subject"), language(exchange));
+            case "POST /api/doctor" -> api.doctor();
+            case "POST /api/demo" -> api.press(field(body, "command"));
+            default -> throw notFound();
+        };
+    }
+
+    private void logIn(HttpExchange exchange) throws IOException {
+        var session = sessions.open(field(body(exchange), "token"))
+                .orElseThrow(() -> new CommandFailure(
+                        Exit.NOT_PERMITTED,
+                        "Each link works once, within an hour. Next: open the newest link that ark ui has printed"));
+        exchange.getResponseHeaders()
+                .set(
+                        "Set-Cookie",
+                        cookieName + "=" + session.cookie() + "; Path=/api; HttpOnly; SameSite=Strict"
+                                + (origin.scheme().equals("https") ? "; Secure" : ""));
+        send(exchange, HttpURLConnection.HTTP_OK, new Key(session.key()));
+    }
+
+    private String cookie(Headers headers) {
+        return headers.getOrDefault("Cookie", List.of()).stream()
+                .flatMap(line -> Stream.of(line.split(";\\s*", -1)))
+                .filter(pair -> pair.startsWith(cookieName + "="))
+                .map(pair -> pair.substring(cookieName.length() + 1))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static JsonNode body(HttpExchange exchange) throws IOException {
+        var bytes = exchange.getRequestBody().readNBytes(LONGEST_BODY + 1);
+        if (bytes.length > LONGEST_BODY) {
+            throw new CommandFailure(Exit.USAGE, Message.of("a request may have at most {} bytes", LONGEST_BODY));
+        }
+        try {
+            return JsonMapper.shared().readTree(bytes);
+        } catch (JacksonException e) {
+            throw new CommandFailure(Exit.USAGE, "the request is not JSON");
+        }
+    }
+
+    private static String field(JsonNode body, String name) {
+        var value = body.path(name);
+        if (!value.isString() || value.asString().isBlank()) {
+            throw new CommandFailure(Exit.USAGE, Message.of("{} is missing", name));
+        }
+        return value.asString();
+    }
+
+    private static PageAction action(String name) {
+        return Stream.of(PageAction.values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(PageServer::notFound);
+    }
+
+    /** The page sends only values that need no decoding. */
+    private static String query(HttpExchange exchange, String name) {
+        return Stream.of(Objects.toString(exchange.getRequestURI().getRawQuery(), "")
+                        .split("&", -1))
+                .filter(pair -> pair.startsWith(name + "="))
+                .map(pair -> pair.substring(name.length() + 1))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Language language(HttpExchange exchange) {
+        return query(exchange, "language").equals("ja") ? Language.JAPANESE : Language.ENGLISH;
+    }
+
+    private static CommandFailure notFound() {
+        return new CommandFailure(Exit.NOT_FOUND, "there is nothing at this address");
+    }
+
+    private static int status(Exit exit) {
+        return switch (exit) {
+            case USAGE -> HttpURLConnection.HTTP_BAD_REQUEST;
+            case NOT_PERMITTED -> HttpURLConnection.HTTP_FORBIDDEN;
+            case NOT_FOUND -> HttpURLConnection.HTTP_NOT_FOUND;
+            case UNREACHABLE, WAITED_TOO_LONG, INTERRUPTED -> HttpURLConnection.HTTP_UNAVAILABLE;
+            case OK, FAILED, DEGRADED, REFUSED, HAS_CHANGES -> HttpURLConnection.HTTP_CONFLICT;
+        };
+    }
+
+    private void refuse(HttpExchange exchange, int status, Message why) throws IOException {
+        send(exchange, status, new Refusal(why));
+    }
+
+    private void send(HttpExchange exchange, int status, Object answer) throws IOException {
+        send(
+                exchange,
+                status,
+                "application/json",
+                Objects.requireNonNull(mappers.get(language(exchange))).writeValueAsBytes(answer));
+    }
+
+    private static void send(HttpExchange exchange, int status, String type, byte[] bytes) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
+        var isHead = exchange.getRequestMethod().equals("HEAD");
+        exchange.sendResponseHeaders(status, isHead ? -1 : bytes.length);
+        if (!isHead) {
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,125 @@
+package io.genericark.shell.ui;
+
+import io.genericark.api.Traceable;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.crossregion.walk.Verdict;
+import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.Way;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The paths of packets to the VIPs of a resource. Sources with the same path share a row, and replies have one only where they are lost.
+ *
+ * @param problem why there are no paths; otherwise empty
+ */
+record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) {
+    enum Result {
+        ARRIVES,
+        UNKNOWN,
+        LOST
+    }
+
+    /** @param isWrong for the first table with a wrong route */
+    record Box(String table, String place, boolean isWrong) {}
+
+    /**
+     * @param end the node that has the VIP
+     * @param next commands that repair the path
+     */
+    record Row(
+            String vip,
+            List<String> sources,
+            String place,
+            Way.Direction direction,
+            List<Box> hops,
+            String end,
+            Result result,
+            String reason,
+            List<String> next) {
+        private Row from(List<String> others) {
+            return new Row(vip, others, place, direction, hops, end, result, reason, next);
+        }
+    }
+
+    static VipDiagram without(Tag tag, Message problem) {
+        return new VipDiagram(tag.value(), 0, problem, List.of());
+    }
+
+    static List<Row> ofWalks(List<Walk> walks, NodeId owner) {
+        return merged(walks.stream()
+                .flatMap(walk -> walk.ways().stream().map(way -> row(walk, way, owner)))
+                .filter(row -> row.direction() == Way.Direction.TO_VIP || row.result() == Result.LOST));
+    }
+
+    private static Row row(Walk walk, Way way, NodeId owner) {
+        var wrong = way.wrong().orElse(null);
+        var hops = way.hops().stream()
+                .map(hop ->
+                        new Box(hop.table().value(), hop.region(), hop.table().equals(wrong)))
+                .toList();
+        var verdict = way.verdict();
+        var result = verdict.isFailure()
+                ? Result.LOST
+                : verdict.kind() == Verdict.Kind.ARRIVES ? Result.ARRIVES : Result.UNKNOWN;
+        var clients = way.source().blocks().isEmpty()
+                ? List.of(way.source().label())
+                : way.source().blocks().stream().map(Object::toString).toList();
+        return new Row(
+                walk.vip().toString(),
+                clients,
+                way.source().place().region(),
+                way.direction(),
+                hops,
+                owner.value(),
+                result,
+                verdict.reason(),
+                verdict.next());
+    }
+
+    /** A trace knows only the node that made it. On another node than the owner, it ends at the interface that it found. */
+    static List<Row> ofTraces(String vip, List<Traceable.Trace> traces, NodeId tracer, NodeId owner) {
+        return merged(traces.stream().map(trace -> {
+            var isElsewhere = trace.verdict() == Traceable.Verdict.REACHES_ANOTHER
+                    && !tracer.equals(owner)
+                    && !trace.hops().isEmpty();
+            var arrives =
+                    isElsewhere || (trace.verdict() == Traceable.Verdict.REACHES_THIS_NODE && tracer.equals(owner));
+            var result = arrives
+                    ? Result.ARRIVES
+                    : trace.verdict() == Traceable.Verdict.UNKNOWN ? Result.UNKNOWN : Result.LOST;
+            var hops = trace.hops().stream()
+                    .map(hop -> new Box(
+                            hop.at(),
+                            "",
+                            result == Result.LOST && hop.equals(trace.hops().getLast())))
+                    .toList();
+            return new Row(
+                    vip,
+                    List.of(trace.from()),
+                    "",
+                    Way.Direction.TO_VIP,
+                    hops,
+                    isElsewhere ? trace.hops().getLast().to() : owner.value(),
+                    result,
+                    trace.reason(),
+                    List.of());
+        }));
+    }
+
+    /** The longest paths first: they have the most to show. */
+    private static List<Row> merged(Stream<Row> rows) {
+        var sources = new LinkedHashMap<Row, List<String>>();
+        rows.forEach(row -> sources.computeIfAbsent(row.from(List.of()), _ -> new ArrayList<>())
+                .addAll(row.sources()));
+        return sources.entrySet().stream()
+                .map(each -> each.getKey().from(each.getValue()))
+                .sorted(Comparator.comparingInt(row -> -row.hops().size()))
+                .toList();
+    }
+}

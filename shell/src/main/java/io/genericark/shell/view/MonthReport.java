@@ -1,0 +1,146 @@
+package io.genericark.shell.view;
+
+import io.genericark.core.ClusterState;
+import io.genericark.core.Hierarchies;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.history.Operation;
+import io.genericark.core.history.OperationKind;
+import io.genericark.rehearsal.RehearsalDay;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * What happened to the services in one month, as far as the answering node knows it.
+ *
+ * @param untilMillis the end of the month, or now
+ * @param interruptions oldest first
+ * @param caveats why figures may be too low
+ */
+public record MonthReport(
+        String cluster,
+        String month,
+        long fromMillis,
+        long untilMillis,
+        List<Service> services,
+        List<OperationRow> interruptions,
+        List<Rehearsals> rehearsals,
+        List<Message> caveats) {
+    public MonthReport {
+        services = List.copyOf(services);
+        interruptions = List.copyOf(interruptions);
+        rehearsals = List.copyOf(rehearsals);
+        caveats = List.copyOf(caveats);
+    }
+
+    /** Downtime is the time from when the cluster noticed a cause until the service ran again, within the month. */
+    public record Service(
+            String name, int failovers, int recoveries, int switchovers, long unplannedMillis, long plannedMillis) {}
+
+    /** Numbers of days: those with a rehearsal on this node, and those of them on which something was worse or would have failed. */
+    public record Rehearsals(String node, int days, int daysWorse, int daysFailing) {}
+
+    public static MonthReport of(
+            ClusterSnapshot look,
+            YearMonth month,
+            ZoneId zone,
+            List<Operation> operations,
+            Map<NodeId, List<RehearsalDay>> days,
+            List<Message> caveats) {
+        var from = begin(month, zone);
+        var until = Math.min(begin(month.plusMonths(1), zone), look.nowMillis());
+        var interruptions = operations.stream()
+                .filter(operation -> isUnplanned(operation.kind(), operation.by()) || isPlanned(operation.kind()))
+                .map(operation -> OperationRow.of(operation, look.nowMillis()))
+                .filter(row -> row.atMillis() < until && row.atMillis() + row.tookMillis() >= from)
+                .sorted(Comparator.comparingLong(OperationRow::atMillis))
+                .toList();
+        var byService = new TreeMap<String, List<OperationRow>>();
+        Hierarchies.all(look.state())
+                .forEach(hierarchy -> byService.put(hierarchy.name().value(), new ArrayList<>()));
+        interruptions.forEach(row -> byService
+                .computeIfAbsent(service(look.state(), row), _ -> new ArrayList<>())
+                .add(row));
+        return new MonthReport(
+                look.state().cluster(),
+                month.toString(),
+                from,
+                until,
+                byService.entrySet().stream()
+                        .map(each -> service(each.getKey(), each.getValue(), from, until))
+                        .toList(),
+                interruptions,
+                new TreeMap<>(days)
+                        .entrySet().stream()
+                                .map(each -> rehearsals(each.getKey(), each.getValue(), month))
+                                .toList(),
+                caveats);
+    }
+
+    public static long begin(YearMonth month, ZoneId zone) {
+        return month.atDay(1).atStartOfDay(zone).toInstant().toEpochMilli();
+    }
+
+    /** A restore that no operator asked for follows a time without any node. */
+    private static boolean isUnplanned(OperationKind kind, String by) {
+        return kind == OperationKind.FAILOVER
+                || kind == OperationKind.RECOVERY
+                || (kind == OperationKind.RESTORE && by.isEmpty());
+    }
+
+    private static boolean isPlanned(OperationKind kind) {
+        return kind == OperationKind.SWITCHOVER || kind == OperationKind.SWITCHBACK || kind == OperationKind.RESTART;
+    }
+
+    /** By today's name of its hierarchy: an operator may have named any member. */
+    private static String service(ClusterState state, OperationRow row) {
+        return row.tags().stream()
+                .map(Tag::new)
+                .filter(state.resources()::containsKey)
+                .findFirst()
+                .map(tag -> Hierarchies.of(state, tag).name().value())
+                .orElse(row.subject());
+    }
+
+    private static Service service(String name, List<OperationRow> rows, long from, long until) {
+        ToLongFunction<OperationRow> within =
+                row -> Math.min(until, row.atMillis() + row.tookMillis()) - Math.max(from, row.atMillis());
+        var millis = rows.stream()
+                .collect(Collectors.partitioningBy(
+                        row -> isPlanned(OperationKind.valueOf(row.kind())), Collectors.summingLong(within)));
+        var begun = rows.stream().filter(row -> row.atMillis() >= from).toList();
+        return new Service(
+                name,
+                count(begun, OperationKind.FAILOVER),
+                count(begun, OperationKind.RECOVERY),
+                count(begun, OperationKind.SWITCHOVER) + count(begun, OperationKind.SWITCHBACK),
+                millis.getOrDefault(false, 0L),
+                millis.getOrDefault(true, 0L));
+    }
+
+    private static int count(List<OperationRow> rows, OperationKind kind) {
+        return rows.stream()
+                .filter(row -> row.kind().equals(kind.name()))
+                .mapToInt(OperationRow::times)
+                .sum();
+    }
+
+    private static Rehearsals rehearsals(NodeId node, List<RehearsalDay> all, YearMonth month) {
+        var days = all.stream()
+                .filter(day -> day.date().startsWith(month.toString()))
+                .toList();
+        return new Rehearsals(
+                node.value(),
+                days.size(),
+                (int) days.stream().filter(day -> !day.worse().isEmpty()).count(),
+                (int) days.stream().filter(day -> !day.failing().isEmpty()).count());
+    }
+}

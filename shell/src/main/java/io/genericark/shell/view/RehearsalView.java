@@ -1,0 +1,101 @@
+package io.genericark.shell.view;
+
+import io.genericark.core.Candidates;
+import io.genericark.core.ClusterState;
+import io.genericark.core.Hierarchy;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.rehearsal.RehearsedResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** For each hierarchy and each node that it is extended to, whether a takeover would work. */
+public record RehearsalView(List<Takeover> takeovers) {
+    public RehearsalView {
+        takeovers = List.copyOf(takeovers);
+    }
+
+    /** The worst that applies. */
+    public enum Result {
+        WOULD_FAIL,
+        WORSE,
+        /** The cluster would not place it there now. */
+        UNAVAILABLE,
+        UNKNOWN,
+        READY
+    }
+
+    /** @param reason why the node is unavailable, or has no results; otherwise empty */
+    public record Takeover(
+            String service,
+            String node,
+            boolean isOwner,
+            Result result,
+            Message reason,
+            List<RehearsedResource> resources) {
+        public Takeover {
+            resources = List.copyOf(resources);
+        }
+    }
+
+    /** Those that all its resources are extended to. */
+    public static List<NodeId> nodes(ClusterState state, Hierarchy hierarchy) {
+        return state.nodes().keySet().stream()
+                .filter(node -> hierarchy.members().stream()
+                        .allMatch(
+                                tag -> Objects.requireNonNull(state.resources().get(tag))
+                                        .priorities()
+                                        .containsKey(node)))
+                .toList();
+    }
+
+    /** @param missing the nodes that did not answer, with the reason */
+    public static RehearsalView of(
+            ClusterState state,
+            List<Hierarchy> hierarchies,
+            Map<NodeId, List<RehearsedResource>> results,
+            Map<NodeId, Message> missing) {
+        var takeovers = new ArrayList<Takeover>();
+        for (var hierarchy : hierarchies) {
+            for (var node : nodes(state, hierarchy)) {
+                var own = results.getOrDefault(node, List.of()).stream()
+                        .filter(each -> hierarchy.members().contains(each.tag()))
+                        .toList();
+                var lacking = own.size() == hierarchy.members().size()
+                        ? null
+                        : missing.getOrDefault(node, Message.of("no results yet. Next: ark rehearse"));
+                takeovers.add(takeover(state, hierarchy, node, own, lacking));
+            }
+        }
+        return new RehearsalView(takeovers);
+    }
+
+    private static Takeover takeover(
+            ClusterState state,
+            Hierarchy hierarchy,
+            NodeId node,
+            List<RehearsedResource> resources,
+            @Nullable Message lacking) {
+        var isOwner = node.equals(state.placementOf(hierarchy.key()).owner());
+        var obstacle = isOwner ? null : Candidates.obstacle(state, hierarchy, node);
+        Result result;
+        if (resources.stream().anyMatch(RehearsedResource::wouldFail)) {
+            result = Result.WOULD_FAIL;
+        } else if (resources.stream().anyMatch(each -> !each.worse().isEmpty())) {
+            result = Result.WORSE;
+        } else if (obstacle != null) {
+            result = Result.UNAVAILABLE;
+        } else {
+            result = lacking != null
+                            || resources.stream()
+                                    .anyMatch(each -> !each.unchecked().isEmpty())
+                    ? Result.UNKNOWN
+                    : Result.READY;
+        }
+        var reason = obstacle != null ? obstacle : Objects.requireNonNullElse(lacking, Message.of(""));
+        return new Takeover(hierarchy.name().value(), node.value(), isOwner, result, reason, resources);
+    }
+}

@@ -1,0 +1,56 @@
+// Requests to the process that serves this page.
+
+import { language, t } from './text.js';
+
+// Browsers send a cookie to every port of its host. Storage belongs to one port, so another user's server never learns this key.
+const KEY = 'ark-session-key';
+const UNAUTHORIZED = 401;
+const READ_MILLIS = 5000;
+
+export class LoggedOutError extends Error {}
+
+/** Exchanges the token of a one-time link for a session. */
+export async function logIn() {
+  const token = location.hash.slice(1);
+  if (token) {
+    history.replaceState(null, '', location.pathname);
+    localStorage.setItem(KEY, (await post('session', { token })).key);
+  }
+}
+
+/**
+ * @param {string} path
+ * @param {Record<string, string>} [query]
+ */
+export function get(path, query = {}) {
+  return request(path, query, { signal: AbortSignal.timeout(READ_MILLIS) });
+}
+
+/**
+ * @param {string} path
+ * @param {Record<string, string>} body
+ */
+export function post(path, body) {
+  return request(path, {}, { method: 'POST', body: JSON.stringify(body) });
+}
+
+/**
+ * @param {string} path
+ * @param {Record<string, string>} query
+ * @param {RequestInit} options
+ * @returns {Promise<any>}
+ */
+async function request(path, query, options) {
+  const headers = { 'Content-Type': 'application/json', 'X-Ark-Key': localStorage.getItem(KEY) ?? '' };
+  let response;
+  try {
+    response = await fetch(`api/${path}?${new URLSearchParams({ ...query, language: language() })}`, { ...options, headers });
+  } catch (cause) {
+    throw new Error(t('ark ui does not answer. Next: check that it still runs'), { cause });
+  }
+  const answer = await response.json();
+  if (!response.ok) {
+    throw response.status === UNAUTHORIZED ? new LoggedOutError(answer.error) : new Error(answer.error);
+  }
+  return answer;
+}

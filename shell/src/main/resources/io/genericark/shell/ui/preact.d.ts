@@ -1,0 +1,2 @@
+// The server sends Preact from its jar under this name.
+export * from 'preact';

@@ -1,0 +1,70 @@
+// The first lines: whether all is well, who serves, how old this is, and what to do about each problem.
+
+import { badge, button, command, toneOf } from './parts.js';
+import { h } from './preact.js';
+import { state, update } from './state.js';
+import { ago, chooseLanguage, language, t } from './text.js';
+
+const MOST_NAMED = 2;
+
+/** @param {Status} status */
+export function title(status) {
+  return `${status.cluster}: ${health(status).word}`;
+}
+
+/**
+ * @param {Status} status
+ * @returns {{tone: Tone, word: string}}
+ */
+function health(status) {
+  const count = status.problems.length;
+  if (state.failure) {
+    return { tone: 'bad', word: t('Not connected') };
+  }
+  if (status.health === 'NO_QUORUM') {
+    return { tone: 'bad', word: t('No quorum') };
+  }
+  return count ? { tone: 'warning', word: count === 1 ? t('1 problem') : t('{} problems', count) } : { tone: 'good', word: t('All is well') };
+}
+
+/** @param {Status} status */
+export function header(status) {
+  const { tone, word } = health(status);
+  const other = language() === 'ja' ? { code: 'en', name: 'English' } : { code: 'ja', name: '日本語' };
+  const switchLanguage = () => chooseLanguage(other.code).then(() => update({}));
+  return h(
+    'header',
+    null,
+    h('h1', null, h('img', { src: 'icon.svg', alt: '' }), status.cluster || t('No cluster')),
+    h('span', { id: 'health', role: 'status' }, badge(tone, word)),
+    h('span', null, t('Quorum {} of {}', status.quorum.reached, status.quorum.voters)),
+    h('span', { id: 'serving' }, serving(status)),
+    h('span', { id: 'age', class: 'dim' }, t('Seen from {}, {}', status.node, ago(performance.now() - state.receivedAt))),
+    h('span', { lang: other.code }, button(other.name, switchLanguage)),
+  );
+}
+
+/** @param {Status} status */
+function serving(status) {
+  if (state.failure || status.health === 'NO_QUORUM') {
+    return t('This data may be out of date');
+  }
+  const wanted = status.hierarchies.filter((each) => each.wanted === 'IN_SERVICE');
+  if (wanted.length > MOST_NAMED) {
+    return t('{} of {} services are running', wanted.filter((each) => each.inService).length, wanted.length);
+  }
+  return wanted.map((each) => (each.inService ? t('{} is served by {}', each.name, each.owner) : t('{} is not in service', each.name))).join(' · ');
+}
+
+/** @param {Status} status */
+export function problems(status) {
+  return h(
+    'section',
+    { id: 'problems', 'aria-label': t('Problems') },
+    state.failure && h('p', { class: 'problem bad', role: 'alert' }, badge('bad', t('Error')), h('span', null, state.failure)),
+    status.problems.map((problem) => {
+      const tone = toneOf(problem.severity);
+      return h('p', { class: `problem ${tone}` }, badge(tone, tone === 'bad' ? t('Error') : t('Warning')), h('span', null, problem.text), command(problem.next));
+    }),
+  );
+}

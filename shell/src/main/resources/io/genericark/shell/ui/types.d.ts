@@ -1,0 +1,148 @@
+// What the server sends. Status, OperationRow and Operation are documents of docs/json.md.
+
+type Tone = 'good' | 'warning' | 'bad' | 'plain';
+type Severity = 'INFO' | 'WARNING' | 'ERROR';
+
+interface NodeRow {
+  node: string;
+  state: string;
+  role: string;
+  mode: string;
+  site: string;
+  heardMillisAgo: number;
+  pathsUp: number;
+  paths: number;
+  roundTripMillis: number;
+  inService: string[];
+}
+
+interface HierarchyRow {
+  name: string;
+  members: string[];
+  owner: string;
+  wanted: string;
+  inService: boolean;
+  failedOn: Record<string, string>;
+}
+
+interface ResourceRow {
+  tag: string;
+  kit: string;
+  state: string;
+  monitoring: string;
+  doing: string;
+  note: string;
+  checkedMillisAgo: number;
+  depth: number;
+  priorities: Record<string, number>;
+}
+
+interface Status {
+  cluster: string;
+  node: string;
+  health: 'OK' | 'DEGRADED' | 'NO_QUORUM';
+  index: number;
+  quorum: { reached: number; voters: number };
+  nodes: NodeRow[];
+  hierarchies: HierarchyRow[];
+  resources: ResourceRow[];
+  problems: { severity: Severity; subject: string; text: string; next: string }[];
+  store: string;
+}
+
+interface Overview {
+  status: Status;
+  mayChange: boolean;
+  /** A node that has not been heard for longer has missed a heartbeat. */
+  silentAfterMillis: number;
+  parameters: Record<string, Record<string, string>>;
+  events: { index: number; atMillis: number; severity: Severity; text: string; by: string }[];
+  vips: VipDiagram[];
+  demo: DemoState | null;
+}
+
+interface VipDiagram {
+  tag: string;
+  ageMillis: number;
+  problem: string;
+  paths: VipPath[];
+}
+
+interface VipPath {
+  vip: string;
+  sources: string[];
+  place: string;
+  direction: 'TO_VIP' | 'BACK';
+  hops: { table: string; place: string; isWrong: boolean }[];
+  end: string;
+  result: 'ARRIVES' | 'UNKNOWN' | 'LOST';
+  reason: string;
+  next: string[];
+}
+
+interface OperationRow {
+  id: string;
+  kind: string;
+  text: string;
+  atMillis: number;
+  tookMillis: number;
+  result: string;
+}
+
+interface Timeline {
+  operation: OperationRow;
+  totalMillis: number;
+  bars: { text: string; fromMillis: number; millis: number; isWait: boolean }[];
+}
+
+interface OperationHistory {
+  operations: OperationRow[];
+  timeline: Timeline | null;
+}
+
+interface Plan {
+  id: string;
+  steps: { kind: string; text: string }[];
+}
+
+interface Examination {
+  tag: string;
+  outcome: string;
+  reason: string;
+  findings: { severity: 'OK' | 'UNKNOWN' | 'WARNING' | 'ERROR'; what: string; why: string; next: string }[];
+}
+
+interface DemoState {
+  asked: string;
+  /** The node that answered the client in each slice of the last minute, oldest first; empty for no answer. */
+  answers: string[];
+  lastOutageMillis: number;
+  twoOwnersMillis: number;
+  buttons: { group: string; label: string; command: string }[];
+}
+
+/** A question in a dialog. Without `confirm`, there is nothing to agree to. */
+interface Question {
+  title: string;
+  text: string;
+  steps: Plan['steps'];
+  command: string;
+  confirm: (() => Promise<string>) | null;
+}
+
+interface PageState {
+  overview: Overview | null;
+  /** By performance.now(). */
+  receivedAt: number;
+  /** Why the overview is not current; empty while it is. */
+  failure: string;
+  isLoggedOut: boolean;
+  history: OperationHistory | null;
+  /** Empty for the latest. */
+  operation: string;
+  doctor: { node: string; examinations: Examination[] } | null;
+  isExamining: boolean;
+  question: Question | null;
+  isBusy: boolean;
+  notice: string;
+}

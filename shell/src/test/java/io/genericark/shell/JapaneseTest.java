@@ -1,0 +1,71 @@
+package io.genericark.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.shell.render.Language;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JapaneseTest extends WithWebService {
+    @ParameterizedTest
+    @CsvSource({
+        "LANG=ja_JP.UTF-8, JAPANESE", "LC_MESSAGES=ja_JP.utf8 LANG=en_US.UTF-8, JAPANESE",
+                "LANGUAGE=ja:en LANG=C.UTF-8, JAPANESE",
+        "ARK_LOCALE=ja_JP.UTF-8 LC_ALL=C.UTF-8, JAPANESE", "LC_ALL=C LANGUAGE=ja LANG=ja_JP.UTF-8, ENGLISH",
+                "LANGUAGE=en LANG=ja_JP.UTF-8, ENGLISH",
+        "LANG=ja_JP.eucJP, ENGLISH", "LANG=de_DE.UTF-8, ENGLISH", "TERM=xterm, ENGLISH"
+    })
+    void theLocaleChoosesTheLanguage(String variables, Language expected) {
+        var environment = Stream.of(variables.split(" "))
+                .map(each -> each.split("="))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+
+        assertThat(Language.of(environment)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "status | クラスター demo",
+                "events | web は node-a で稼働しています（エポック 1）",
+                "help | リソースを作成、変更、表示します。",
+                "switchover --help | 対象ノード",
+                "resource create --help | リソースの名前。クラスター内で一意",
+                "resource delete web | web は vip に依存しています。次の操作: ark resource undepend web vip",
+                "resource show db | リソース db は存在しません。次の操作: ark resource list",
+                "switchover web | --to NODE が指定されていません"
+            })
+    void helpStatusErrorsAndEventsAreTranslated(String command, String expected) {
+        var ran = Ran.inJapanese(socket(), command.split(" "));
+
+        assertThat(ran.out() + ran.err()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "status -o json",
+                "events -o yaml",
+                "node list -o csv",
+                "status -o name",
+                "status --nagios",
+                "cluster export"
+            })
+    void whatProgramsReadIsNot(String command) {
+        cluster.lose(FakeCluster.A);
+
+        assertThat(Ran.inJapanese(socket(), command.split(" "))).isEqualTo(ark(command));
+    }
+
+    @Test
+    void valuesStayAsTheyAreEvenIfTheyLookLikeEntriesOrPlaces() {
+        assertThat(Language.JAPANESE.text("{} now needs {}", "online", "$1{2}{}"))
+                .isEqualTo("online を $1{2}{} に依存させました");
+        assertThat(Language.JAPANESE.text("a kit says {1} and {}", "this")).isEqualTo("a kit says {1} and this");
+    }
+}

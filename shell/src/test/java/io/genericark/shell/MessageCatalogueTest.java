@@ -1,0 +1,144 @@
+package io.genericark.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.MembershipState;
+import io.genericark.core.NodeMode;
+import io.genericark.shell.render.Language;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The Japanese catalogue keeps up with the code: the templates of core and shell, the help, and the texts of the page. */
+class MessageCatalogueTest {
+    private static final Path ROOT = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
+    private static final Map<String, String> CATALOGUE =
+            JsonMapper.shared().readValue(Language.catalogue(), new TypeReference<>() {});
+    private static final String LITERAL = "\"(?:\\\\.|[^\"\\\\\\n])*+\"";
+    private static final Pattern CONSTANT = Pattern.compile(LITERAL + "(?:\\s*\\+\\s*" + LITERAL + ")*+");
+    private static final Pattern NOT_SHOWN =
+            Pattern.compile("(?s)\"\"\".*?\"\"\"|/\\*\\*.*?\\*/|'\\\\?\"'|LOG\\.\\w+\\([^;]*;");
+
+    @Test
+    void everyTemplateWithWordsIsTranslated() throws IOException {
+        assertThat(constants())
+                .filteredOn(text -> text.contains("{}")
+                        && text.matches("(?s).*[A-Za-z]{2}.*")
+                        && !text.matches("ark [-a-zA-Z {}=]*"))
+                .hasSizeGreaterThan(500)
+                .filteredOn(template -> !CATALOGUE.containsKey(template))
+                .isEmpty();
+    }
+
+    @Test
+    void allHelpAndEveryTextOfThePageIsTranslated() throws IOException {
+        assertThat(Stream.concat(help(Ran.grammar()), ofThePage().stream()))
+                .hasSizeGreaterThan(400)
+                .filteredOn(text -> !CATALOGUE.containsKey(text))
+                .isEmpty();
+    }
+
+    @Test
+    void noEntryIsLeftOver() throws IOException {
+        var used = new HashSet<>(constants());
+        used.addAll(ofThePage());
+        help(Ran.grammar()).forEach(used::add);
+        Stream.concat(Stream.of(MembershipState.values()), Stream.of(NodeMode.values()))
+                .map(state -> state.name().toLowerCase(Locale.ROOT))
+                .forEach(word -> used.addAll(List.of("it is " + word, "it is in " + word, "{} is " + word)));
+
+        assertThat(CATALOGUE.keySet())
+                .filteredOn(template -> !used.contains(template))
+                .isEmpty();
+    }
+
+    @Test
+    void eachTranslationHasEachValueOnceAndEveryOption() {
+        CATALOGUE.forEach((template, translated) -> {
+            var values = IntStream.range(0, template.split("\\{}", -1).length - 1)
+                    .mapToObj(i -> "<" + i + ">")
+                    .toList();
+            var text = Language.JAPANESE.text(template, values.toArray());
+
+            assertThat(matches("<[0-9]>|\\{[0-9]?}", text)).as(template).containsExactlyInAnyOrderElementsOf(values);
+            assertThat(matches("--[a-z][a-z-]+", translated))
+                    .as(template)
+                    .containsAll(matches("--[a-z][a-z-]+", template));
+        });
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> String.valueOf(match.group()))
+                .toList();
+    }
+
+    private static Stream<String> help(CommandLine command) {
+        var spec = command.getCommandSpec();
+        return Stream.of(
+                        Stream.of(
+                                String.join("\n", spec.usageMessage().description()),
+                                String.join("\n", spec.usageMessage().footer())),
+                        spec.args().stream().flatMap(argument -> Stream.of(argument.description())),
+                        command.getSubcommands().values().stream().flatMap(MessageCatalogueTest::help))
+                .flatMap(texts -> texts)
+                .filter(text -> !text.isEmpty());
+    }
+
+    private static List<String> ofThePage() throws IOException {
+        return sources("shell/src/main/resources/io/genericark/shell/ui").stream()
+                .flatMap(script -> matches("(?<=\\bt\\(')[^']*", script).stream())
+                .toList();
+    }
+
+    /** The string constants of the sources. One that continues with a variable is only the beginning of a template. */
+    private static List<String> constants() throws IOException {
+        var constants = new ArrayList<String>();
+        for (var directory : List.of(
+                "core/src/main/java/io/genericark/core",
+                "shell/src/main/java",
+                "testbed/src/main/java/io/genericark/demo/prompt")) {
+            for (var source : sources(directory)) {
+                var code = NOT_SHOWN.matcher(source).replaceAll("");
+                CONSTANT.matcher(code)
+                        .results()
+                        .filter(constant -> !code.startsWith(" + ", constant.end()))
+                        .forEach(constant -> constants.add(matches(LITERAL, String.valueOf(constant.group())).stream()
+                                .map(literal -> literal.substring(1, literal.length() - 1))
+                                .map(MessageCatalogueTest::unescaped)
+                                .collect(Collectors.joining())));
+            }
+        }
+        return constants;
+    }
+
+    private static String unescaped(String literal) {
+        return literal.contains("\\u") ? literal : literal.translateEscapes();
+    }
+
+    private static List<String> sources(String directory) throws IOException {
+        var texts = new ArrayList<String>();
+        try (var files = Files.walk(ROOT.resolve(directory))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                texts.add(Files.readString(file));
+            }
+        }
+        return texts;
+    }
+}

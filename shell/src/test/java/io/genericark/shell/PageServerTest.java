@@ -1,0 +1,369 @@
+package io.genericark.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.genericark.core.Command;
+import io.genericark.core.history.OperationKind;
+import io.genericark.shell.command.PageCommands;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.NodeAccess;
+import io.genericark.shell.ui.PageApi;
+import io.genericark.shell.ui.PageServer;
+import io.genericark.shell.ui.PemFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Who may use the page, and what it is told. {@code PageIT} has the browser. */
+class PageServerTest extends WithWebService {
+    private final SteppedTime time = new SteppedTime();
+    private final List<URI> links = new CopyOnWriteArrayList<>();
+    private final List<AutoCloseable> servers = new ArrayList<>();
+    private SocketFactory sockets = SocketFactory.getDefault();
+
+    private record Answer(int status, String head, String body) {
+        JsonNode json() {
+            return JsonMapper.shared().readTree(body);
+        }
+    }
+
+    @AfterEach
+    void stopServers() throws Exception {
+        for (var server : servers) {
+            server.close();
+        }
+    }
+
+    private void serve(PageApi.Rights rights, Optional<SSLContext> tls) throws IOException {
+        var node = new NodeAccess(socket(), time);
+        var address =
+                new PageServer.Address(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "localhost", tls);
+        servers.add(PageServer.start(
+                address,
+                new PageApi(() -> node, new PageCommands(), rights, Optional.empty(), time),
+                time,
+                links::add));
+    }
+
+    private Map<String, String> serveAndLogIn() throws IOException {
+        serve(PageApi.Rights.AS_THE_USER, Optional.empty());
+        return logIn();
+    }
+
+    private Answer open(URI link) throws IOException {
+        return ask("POST /api/session", Map.of(), "{\"token\":\"" + link.getFragment() + "\"}");
+    }
+
+    private Map<String, String> logIn() throws IOException {
+        var answer = open(links.getLast());
+        return Map.of(
+                "Cookie",
+                answer.head().replaceFirst("(?si).*Set-cookie: ([^;]*).*", "$1"),
+                "X-Ark-Key",
+                answer.json().path("key").asString());
+    }
+
+    /** By hand, because HTTP clients do not let a test choose Host and Origin. An empty value leaves a header out. */
+    private Answer ask(String request, Map<String, String> given, String body) throws IOException {
+        var link = links.getFirst();
+        var headers = new TreeMap<>(Map.of(
+                "Host",
+                "localhost:" + link.getPort(),
+                "Origin",
+                link.getScheme() + "://" + link.getAuthority(),
+                "Connection",
+                "close",
+                "Content-Length",
+                Integer.toString(body.getBytes(UTF_8).length)));
+        headers.putAll(given);
+        headers.values().removeIf(String::isEmpty);
+        try (var socket = sockets.createSocket(InetAddress.getLoopbackAddress(), link.getPort())) {
+            var lines = headers.entrySet().stream()
+                    .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
+                    .collect(Collectors.joining());
+            socket.getOutputStream().write((request + " HTTP/1.1\r\n" + lines + "\r\n" + body).getBytes(UTF_8));
+            var parts = new String(socket.getInputStream().readAllBytes(), UTF_8).split("\r\n\r\n", 2);
+            return new Answer(Integer.parseInt(parts[0].substring(9, 12)), parts[0], parts[1]);
+        }
+    }
+
+    private Answer act(Map<String, String> session, String action, String subject) throws IOException {
+        return ask(
+                "POST /api/action",
+                session,
+                JsonMapper.shared().writeValueAsString(Map.of("action", action, "subject", subject)));
+    }
+
+    private static Map<String, String> with(Map<String, String> headers, String name, String value) {
+        var changed = new HashMap<>(headers);
+        changed.put(name, value);
+        return changed;
+    }
+
+    @Test
+    void aLinkWorksOnceAndTheNextIsAnnounced() throws IOException {
+        serve(PageApi.Rights.AS_THE_USER, Optional.empty());
+        var first = links.getFirst();
+
+        assertThat(open(first.resolve("#guess")).status()).isEqualTo(403);
+        assertThat(open(first).head()).containsPattern("Set-cookie: .*; HttpOnly; SameSite=Strict");
+        assertThat(open(first).status()).isEqualTo(403);
+        assertThat(links).hasSize(2);
+        assertThat(open(links.getLast()).status()).isEqualTo(200);
+    }
+
+    @Test
+    void oldLinksAndIdleSessionsExpire() throws IOException {
+        var session = serveAndLogIn();
+        time.pause(Duration.ofHours(11).toMillis());
+
+        assertThat(open(links.getLast()).status()).isEqualTo(403);
+        assertThat(ask("GET /api/overview", session, "").status()).isEqualTo(200);
+
+        time.pause(Duration.ofHours(12).toMillis());
+        assertThat(ask("GET /api/overview", session, "").status()).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Cookie, '', 401",
+        "X-Ark-Key, '', 401",
+        "X-Ark-Key, guess, 401",
+        "Origin, '', 403",
+        "Origin, null, 403",
+        "Origin, http://localhost:1, 403",
+        "Host, rebound.example, 403",
+        "Host, localhost.example:80, 403"
+    })
+    void aRequestNeedsTheWholeSessionTheRightHostAndTheRightOrigin(String header, String value, int status)
+            throws IOException {
+        var session = serveAndLogIn();
+        var before = cluster.state();
+
+        assertThat(act(with(session, header, value), "RESOURCE_MAINTENANCE_ON", "web")
+                        .status())
+                .isEqualTo(status);
+
+        assertThat(cluster.state()).isEqualTo(before);
+    }
+
+    @Test
+    void onlyTheFilesOfThePageAreServedAndTheyMayLoadNothingElse() throws IOException {
+        serve(PageApi.Rights.AS_THE_USER, Optional.empty());
+
+        assertThat(ask("GET /", Map.of(), "").head())
+                .contains("default-src 'none'", "script-src 'self';", "frame-ancestors 'none'", "nosniff")
+                .doesNotContain("unsafe");
+        for (var path : List.of("/main.js", "/preact.js", "/ja.json", "/page.css")) {
+            assertThat(ask("GET " + path, Map.of(), "").status()).as(path).isEqualTo(200);
+        }
+        for (var path :
+                List.of("/../render/ja.json", "/%2e%2e/logback.xml", "/PageServer.class", "/types.d.ts", "/none.js")) {
+            assertThat(ask("GET " + path, Map.of(), "").status()).as(path).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void theOverviewHidesPasswordsAndIsInTheLanguageAskedFor() throws IOException {
+        var session = serveAndLogIn();
+        cluster.submit(new Command.SetParameters(WEB, new TreeMap<>(Map.of("password", "hunter2"))));
+        cluster.lose(FakeCluster.A);
+
+        var overview = ask("GET /api/overview?language=ja", session, "");
+
+        assertThat(overview.body()).doesNotContain("hunter2");
+        assertThat(overview.json().at("/parameters/web/port").asString()).isEqualTo("80");
+        assertThat(overview.json().at("/status/problems/0/text").asString()).startsWith("node-a を喪失しました");
+        assertThat(overview.json().at("/events/0/text").asString()).endsWith("クラスターを構成しました");
+    }
+
+    @Test
+    void theTimelineOfAFailoverBeginsWithTheMissedHeartbeats() throws IOException {
+        var session = serveAndLogIn();
+        var failover = HistoryStory.operations().stream()
+                .filter(operation -> operation.kind() == OperationKind.FAILOVER)
+                .findFirst()
+                .orElseThrow();
+
+        var timeline = ask("GET /api/history?operation=" + failover.id(), session, "")
+                .json()
+                .path("timeline");
+
+        assertThat(timeline.at("/bars/0/text").asString()).isEqualTo("node-a misses its heartbeats");
+        assertThat(timeline.path("totalMillis").asLong()).isEqualTo(2_040 + 9_000 + 1_210);
+        assertThat(timeline.path("bars")
+                        .valueStream()
+                        .mapToLong(bar -> bar.path("millis").asLong())
+                        .sum())
+                .isEqualTo(timeline.path("totalMillis").asLong());
+    }
+
+    @Test
+    void aSwitchoverCarriesOutThePlanThatWasShown() throws IOException {
+        var session = serveAndLogIn();
+        var id = ask("POST /api/plan", session, "{\"tag\":\"web\",\"node\":\"node-b\"}")
+                .json()
+                .path("id")
+                .asString();
+
+        assertThat(act(session, "APPLY", id).status()).isEqualTo(200);
+
+        cluster.work();
+        assertThat(owner()).isEqualTo("node-b");
+        assertThat(act(session, "APPLY", id).json().path("error").asString()).contains("out of date");
+    }
+
+    @Test
+    void aReadOnlyPageChangesNothing() throws IOException {
+        serve(PageApi.Rights.READ_ONLY, Optional.empty());
+        var session = logIn();
+
+        assertThat(ask("GET /api/overview", session, "")
+                        .json()
+                        .path("mayChange")
+                        .asBoolean())
+                .isFalse();
+        assertThat(act(session, "NODE_MAINTENANCE_ON", "node-a").status()).isEqualTo(403);
+        assertThat(ask("POST /api/doctor", session, "{}").status()).isEqualTo(403);
+    }
+
+    @Test
+    void aSubjectIsANameAndNeitherAnOptionNorAFile() throws IOException {
+        var session = serveAndLogIn();
+        var file = Files.writeString(dir.resolve("words"), "web");
+
+        for (var subject : List.of("--help", "@" + file, "web off")) {
+            assertThat(act(session, "RESOURCE_MAINTENANCE_ON", subject).body())
+                    .contains("there is no resource " + subject);
+        }
+    }
+
+    @Test
+    void badRequestsAreRefusedWithTheReason() throws IOException {
+        var session = serveAndLogIn();
+
+        assertThat(ask("POST /api/plan", session, "{").body()).contains("not JSON");
+        assertThat(ask("POST /api/plan", session, "{\"tag\":{}}").body()).contains("tag is missing");
+        assertThat(ask("POST /api/plan", session, " ".repeat(5000)).body()).contains("at most 4096 bytes");
+        assertThat(act(session, "DELETE", "web").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aNodeThatIsGoneIsReported() throws IOException {
+        var session = serveAndLogIn();
+        cluster.close();
+
+        var answer = ask("GET /api/overview", session, "");
+
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.body()).contains("no ark node answers");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--listen 0.0.0.0 | add --tls-cert FILE",
+                "--tls-cert a.pem | needs both",
+                "--port 70000 | from 0 to 65535",
+                "--name http://x | is not a host name"
+            })
+    void wrongOptionsAreRefusedBeforeAnythingListens(String options, String why) {
+        var ran = ark("ui " + options);
+
+        assertThat(ran.code()).isEqualTo(Exit.USAGE.code());
+        assertThat(ran.err()).contains(why);
+    }
+
+    @Test
+    void withTlsTheCookieIsSecure() throws Exception {
+        var store = certificate("own");
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        var client = SSLContext.getInstance("TLS");
+        client.init(null, trust.getTrustManagers(), null);
+        sockets = client.getSocketFactory();
+
+        serve(
+                PageApi.Rights.AS_THE_USER,
+                Optional.of(PemFiles.serverContext(dir.resolve("own.crt"), dir.resolve("own.key"))));
+
+        assertThat(links.getFirst()).hasScheme("https");
+        assertThat(open(links.getFirst()).head()).contains("; Secure");
+    }
+
+    @Test
+    void filesThatAreNoPairAreNamed() throws Exception {
+        certificate("own");
+        certificate("other");
+
+        assertThatThrownBy(() -> PemFiles.serverContext(dir.resolve("own.crt"), dir.resolve("other.key")))
+                .hasMessageContaining("other.key is not the key of");
+        assertThatThrownBy(() -> PemFiles.serverContext(dir.resolve("own.key"), dir.resolve("own.crt")))
+                .hasMessageContaining("own.key has no PEM certificate");
+        assertThatThrownBy(() -> PemFiles.serverContext(dir.resolve("own.crt"), dir.resolve("own.crt")))
+                .hasMessageContaining("has no unencrypted PKCS#8 key");
+    }
+
+    /** Writes NAME.crt and NAME.key, as Windows would save them. */
+    private KeyStore certificate(String name) throws Exception {
+        var file = dir.resolve(name + ".p12");
+        var keytool = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/keytool",
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-alias",
+                        name,
+                        "-dname",
+                        "CN=localhost",
+                        "-storepass",
+                        "secret",
+                        "-keystore",
+                        file.toString())
+                .redirectErrorStream(true)
+                .start();
+        var printed = new String(keytool.getInputStream().readAllBytes(), UTF_8);
+        assertThat(keytool.waitFor()).as(printed).isZero();
+        var store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        writePem(
+                name + ".crt",
+                "CERTIFICATE",
+                Objects.requireNonNull(store.getCertificate(name)).getEncoded());
+        var key = Objects.requireNonNull(store.getKey(name, "secret".toCharArray()));
+        writePem(name + ".key", "PRIVATE KEY", Objects.requireNonNull(key.getEncoded()));
+        return store;
+    }
+
+    private void writePem(String name, String label, byte[] content) throws IOException {
+        Files.writeString(
+                dir.resolve(name),
+                "\uFEFF-----BEGIN " + label + "-----\r\n"
+                        + Base64.getMimeEncoder().encodeToString(content) + "\r\n-----END " + label + "-----\r\n");
+    }
+}

@@ -1,0 +1,85 @@
+package io.genericark.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.shell.session.Exit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code ark apply} and {@code ark node drain}. */
+class PlannedMovesTest extends WithWebService {
+    private String plan() {
+        return ark("switchover web --to node-b --plan -o name").out().strip();
+    }
+
+    @Test
+    void aPlanIsCarriedOutOnceWithoutAQuestion() {
+        var id = plan();
+        assertThat(ark("switchover web --to node-b --plan --reason disk").err()).contains("ark apply " + id);
+
+        assertThat(ark("apply " + id + " --reason disk").out()).isEqualTo("web is in service on node-b\n");
+
+        assertThat(ark("events").out()).contains("switchover to node-b requested: disk");
+        ark("switchover web --to node-a --yes");
+        assertThat(ark("apply " + id).code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(owner()).isEqualTo("node-a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"resource set web port=81", "resource undepend web vip", "resource set vip --policy failures=2"})
+    void aPlanExpiresWhenTheClusterChanges(String change) {
+        var id = plan();
+        assertThat(ark(change).code()).isZero();
+
+        var applied = ark("apply " + id);
+
+        assertThat(applied.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(applied.err()).contains("is out of date", "Next: ark switchover web --to node-b --plan");
+        assertThat(owner()).isEqualTo("node-a");
+    }
+
+    @Test
+    void anUnknownPlanIsNotFound() {
+        assertThat(ark("apply 12345678-12345678").code()).isEqualTo(Exit.NOT_FOUND.code());
+    }
+
+    @Test
+    void drainAsksAndThenMovesEverything() {
+        assertThat(ark("node drain node-a").err()).contains("pass --yes");
+
+        assertThat(ark("node drain node-a --yes").out()).contains("node-a is drained", "ark node resume node-a");
+
+        assertThat(owner()).isEqualTo("node-b");
+    }
+
+    @Test
+    void drainRefusesToLeaveAServiceWithoutANode() {
+        ark("node standby node-b --yes");
+        var drained = ark("node drain node-a --yes");
+
+        assertThat(drained.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(drained.err()).contains("web would not move from node-a");
+        assertThat(ark("node show node-a").out()).doesNotContain("standby");
+    }
+
+    @Test
+    void drainRefusesToMoveToANodeThatHasJustFallenSilent() {
+
+        ark("switchover web --to node-b --yes");
+        cluster.silence(FakeCluster.A);
+
+        assertThat(ark("node drain node-b --yes").code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(owner()).isEqualTo("node-b");
+    }
+
+    @Test
+    void statusShowsTheLastCheckOnAnotherNodeUnlessThatIsSilent() {
+        assertThat(ark("status").out()).containsPattern("web +web.sh +ISP +node-a +\\S+ +7s ago");
+
+        cluster.silence(FakeCluster.A);
+
+        assertThat(ark("status").out()).containsPattern("web +web.sh +ISP +node-a +\\S+ +-");
+    }
+}

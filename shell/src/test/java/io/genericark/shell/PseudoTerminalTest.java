@@ -1,0 +1,136 @@
+package io.genericark.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jline.builtins.ScreenTerminal;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The interactive shell as a process on a pseudo-terminal, judged by what a terminal emulator shows. */
+class PseudoTerminalTest extends WithWebService {
+    private static final int ROWS = 60;
+    private static final String PROMPT = "ark(demo@node-b)>";
+
+    private final class Terminal implements AutoCloseable {
+        private final ScreenTerminal screen;
+        private final Process process;
+
+        Terminal(int columns) throws IOException {
+            screen = new ScreenTerminal(columns, ROWS);
+            var shell = "stty cols " + columns + " rows " + ROWS
+                    + "; exec \"$JAVA\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED "
+                    + ArkMain.class.getName();
+            // a build may have been started with SIGINT ignored, which its children inherit
+            var builder = new ProcessBuilder("env", "--default-signal=INT", "script", "-qec", shell, "/dev/null")
+                    .redirectErrorStream(true);
+            builder.environment().clear();
+            builder.environment()
+                    .putAll(Map.of(
+                            "HOME",
+                            dir.toString(),
+                            "PATH",
+                            "/usr/bin:/bin",
+                            "TERM",
+                            "xterm",
+                            "LANG",
+                            "C.UTF-8",
+                            "JAVA",
+                            System.getProperty("java.home") + "/bin/java",
+                            "CLASSPATH",
+                            String.valueOf(System.getProperty("java.class.path")),
+                            "ARK_SOCKET",
+                            socket().toString()));
+            process = builder.start();
+            Thread.ofPlatform().daemon().start(this::display);
+        }
+
+        private void display() {
+            try (var output = process.inputReader(UTF_8)) {
+                for (var next = output.read(); next >= 0; next = output.read()) {
+                    screen.write(String.valueOf((char) next));
+                }
+            } catch (IOException e) {
+                screen.write("the terminal was closed: " + e);
+            }
+        }
+
+        Terminal types(String keys) throws IOException {
+            process.getOutputStream().write(keys.getBytes(UTF_8));
+            process.getOutputStream().flush();
+            return this;
+        }
+
+        /** The rows that are not empty. */
+        List<String> rows() {
+            synchronized (screen) {
+                return screen.toString()
+                        .lines()
+                        .map(String::stripTrailing)
+                        .filter(row -> !row.isEmpty())
+                        .toList();
+            }
+        }
+
+        Terminal shows(String text) {
+            return until(rows -> assertThat(rows).anyMatch(row -> row.contains(text)));
+        }
+
+        Terminal endsWith(String row) {
+            return until(rows -> assertThat(rows).endsWith(row));
+        }
+
+        Terminal until(Consumer<List<String>> check) {
+            await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> check.accept(rows()));
+            return this;
+        }
+
+        @Override
+        public void close() {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {80, 140})
+    void completionHistoryCtrlCAndWatch(int columns) throws IOException {
+        try (var terminal = new Terminal(columns)) {
+            terminal.endsWith(PROMPT).types("switcho\tw\t\t").endsWith(PROMPT + " switchover web --to");
+            terminal.types("n\t\t\t").until(rows -> assertThat(rows.getLast()).matches("node-a +node-b +node-c"));
+            assertThat(terminal.rows()).contains(PROMPT + " switchover web --to node-");
+            terminal.types("b --plan\r").shows("node-b restores web").endsWith(PROMPT);
+
+            terminal.types("nonsense")
+                    .endsWith(PROMPT + " nonsense")
+                    .types("\u0003")
+                    .endsWith(PROMPT);
+            terminal.types("\u001bOA")
+                    .endsWith(PROMPT + " switchover web --to node-b --plan")
+                    .types("\u0003")
+                    .endsWith(PROMPT);
+
+            terminal.types("watch status\r")
+                    .until(rows -> assertThat(rows).first().asString().startsWith("Cluster demo"));
+            cluster.lose(FakeCluster.A);
+            terminal.shows("! node-a is lost")
+                    .until(rows -> assertThat(rows.getLast()).endsWith("node-a"));
+            assertThat(terminal.rows())
+                    .filteredOn(row -> row.startsWith("Cluster demo"))
+                    .hasSizeLessThanOrEqualTo(1);
+            terminal.types("\u0003").endsWith(PROMPT);
+
+            terminal.types("\u0012plan")
+                    .shows("bck-i-search")
+                    .types("\r")
+                    .shows("nothing to do")
+                    .endsWith(PROMPT);
+        }
+    }
+}

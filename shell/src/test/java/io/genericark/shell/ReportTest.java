@@ -1,0 +1,100 @@
+package io.genericark.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.Message;
+import io.genericark.rehearsal.RehearsalDay;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.render.ReportText;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.MonthReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReportTest extends WithWebService {
+    private static final YearMonth NOVEMBER = YearMonth.of(2025, 11);
+    private static final long SECOND_OF_DECEMBER =
+            Instant.parse("2025-12-02T00:00:00Z").toEpochMilli();
+
+    private static MonthReport report(YearMonth month, List<Message> caveats) {
+        var seen = Scene.IN_SERVICE.look();
+        var worse = new TreeSet<>(Set.of(WEB));
+        var days = List.of(
+                new RehearsalDay("2025-10-31", worse, worse),
+                new RehearsalDay("2025-11-01", new TreeSet<>(), worse),
+                new RehearsalDay("2025-11-02", new TreeSet<>(), new TreeSet<>()));
+        return MonthReport.of(
+                new ClusterSnapshot(seen.state(), seen.report(), SECOND_OF_DECEMBER),
+                month,
+                ZoneOffset.UTC,
+                HistoryStory.operations(),
+                Map.of(Scene.A, days),
+                caveats);
+    }
+
+    /** The story's last failure begins on 25 November at 17:12:48.955, and never ends. */
+    @Test
+    void anOutageCountsInEachMonthThatItLastsAndAsAFailoverOnlyInTheFirst() {
+        var untilDecember =
+                Duration.between(Instant.parse("2025-11-25T17:12:48.955Z"), Instant.parse("2025-12-01T00:00:00Z"));
+
+        assertThat(report(NOVEMBER, List.of()).services())
+                .containsExactly(
+                        new MonthReport.Service("mail", 0, 0, 0, 0, 0),
+                        new MonthReport.Service("web", 2, 0, 1, 9_000 + 1_210 + untilDecember.toMillis(), 400 + 800));
+        assertThat(report(NOVEMBER.plusMonths(1), List.of()).services())
+                .contains(new MonthReport.Service(
+                        "web", 0, 0, 0, Duration.ofDays(1).toMillis(), 0));
+        assertThat(report(NOVEMBER.minusMonths(1), List.of()).interruptions()).isEmpty();
+    }
+
+    @Test
+    void onlyTheRehearsalsOfTheMonthCount() {
+        assertThat(report(NOVEMBER, List.of()).rehearsals())
+                .containsExactly(new MonthReport.Rehearsals("node-a", 2, 1, 0));
+    }
+
+    @Test
+    void inThePageTextIsText() {
+        var html = new ReportText(
+                        report(NOVEMBER, List.of(Message.of("<script>alert(1)</script> & more"))),
+                        Page.PLAIN,
+                        ZoneOffset.UTC)
+                .html();
+
+        assertThat(html)
+                .contains(
+                        "<p>&lt;script&gt;alert(1)&lt;/script&gt; &amp; more</p>",
+                        "<td>failover of web from node-a to node-b: in service</td>")
+                .doesNotContain("<script");
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsNamed() {
+        cluster.silence(FakeCluster.A);
+
+        assertThat(ark("report --month").out()).contains("report for 1970-01", "The rehearsals of node-a are missing");
+        assertThat(ark("report --month last --html").out())
+                .startsWith("<!doctype html>")
+                .contains("1969-12");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"November, is not a month", "2026-13, is not a month", "2999-01, has not begun"})
+    void aWrongMonthIsRefused(String month, String why) {
+        var ran = ark("report --month " + month);
+
+        assertThat(ran.code()).isEqualTo(Exit.USAGE.code());
+        assertThat(ran.err()).contains(why, "Next: ark report --month 1970-01");
+    }
+}

@@ -1,0 +1,139 @@
+package io.genericark.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.genericark.demo.cluster.Waiting;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+
+/** Debian's Chromium, headless. It resolves no name, so it reaches nothing but loopback. */
+final class Browser implements AutoCloseable {
+    private static final File DRIVER = new File("/usr/bin/chromedriver");
+
+    private final ChromeDriver driver;
+
+    Browser() {
+        var options = new ChromeOptions()
+                .setBinary("/usr/bin/chromium")
+                // the sandbox does not work for root
+                .addArguments(
+                        "--headless",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--disable-background-networking",
+                        "--no-proxy-server",
+                        "--hide-scrollbars",
+                        "--lang=en-US",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+        options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
+        driver = new ChromeDriver(
+                new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
+        resize(1400, 900);
+    }
+
+    static void assumeInstalled() {
+        assumeTrue(
+                DRIVER.canExecute() || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")),
+                "needs the packages chromium and chromium-driver");
+    }
+
+    void open(URI link) {
+        driver.get(link.toString());
+    }
+
+    /** The text of all elements that match, one per line. */
+    String text(String selector) {
+        return String.valueOf(script(
+                "return [...document.querySelectorAll(arguments[0])].map((each) => each.innerText).join('\\n')",
+                selector));
+    }
+
+    /** Waits until they have all these parts, in this order. */
+    void sees(String selector, String... parts) {
+        await().atMost(Waiting.GENEROUS)
+                .untilAsserted(() -> assertThat(text(selector)).as(selector).containsSubsequence(parts));
+    }
+
+    void click(String selector) {
+        use(selector, WebElement::click);
+    }
+
+    /** Focuses the element, and presses Enter. */
+    void enter(String selector) {
+        use(selector, element -> element.sendKeys(Keys.ENTER));
+    }
+
+    private void use(String selector, Consumer<WebElement> action) {
+        await().atMost(Waiting.GENEROUS)
+                .ignoreExceptionsMatching(
+                        e -> e instanceof NoSuchElementException || e instanceof StaleElementReferenceException)
+                .untilAsserted(() -> action.accept(driver.findElement(By.cssSelector(selector))));
+    }
+
+    void press(Keys... keys) {
+        new Actions(driver).sendKeys(keys).perform();
+    }
+
+    @Nullable
+    Object script(String code, Object... arguments) {
+        return driver.executeScript(code, arguments);
+    }
+
+    /** Exceptions of scripts and violations of the content security policy; not the requests that were refused. */
+    List<String> errors() {
+        return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .map(LogEntry::getMessage)
+                .filter(message -> !message.contains("Failed to load resource"))
+                .toList();
+    }
+
+    /** Saves the whole page at this width, which it must fit into. */
+    void screenshot(Path file, int width, String colours) throws IOException {
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
+        resize(width, 600);
+        assertThat(size("scrollWidth")).isLessThanOrEqualTo(width);
+        resize(width, size("scrollHeight"));
+        var picture = driver.executeCdpCommand("Page.captureScreenshot", Map.of());
+        Files.write(file, Base64.getDecoder().decode(String.valueOf(picture.get("data"))));
+        resize(1400, 900);
+    }
+
+    private int size(String property) {
+        return Integer.parseInt(String.valueOf(script("return document.documentElement[arguments[0]]", property)));
+    }
+
+    private void resize(int width, int height) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    @Override
+    public void close() {
+        driver.quit();
+    }
+}
