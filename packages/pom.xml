@@ -78,6 +78,9 @@
             </goals>
             <configuration>
               <executable>${project.basedir}/assemble</executable>
+              <environmentVariables>
+                <MAVEN_JAVA_HOME>${java.home}</MAVEN_JAVA_HOME>
+              </environmentVariables>
               <arguments>
                 <argument>${ark.dist}</argument>
                 <argument>${project.build.directory}</argument>
