@@ -235,6 +235,11 @@ final class CrossRegionKitTest extends KitOnSampleNet {
         assertThat(warnings(standby)).isEmpty();
 
         net.c.table().deleteRoute(VIP);
+        assertThat(warnings(owner))
+                .as("a wider route still leads to the gateway")
+                .isEmpty();
+
+        net.c.table().deleteRoute("10.0.0.0/8");
 
         String table = net.c.table().id().value();
         assertThat(warnings(owner)).isNotEmpty().allSatisfy(finding -> {
