@@ -95,9 +95,9 @@ class DailyCommandsIT {
             vip plan vip --to node-b                        | 10 | us-west-2
             history                                         | 0  | restore of web
             kit docs http-echo --scripts SCRIPTS            | 0  | port
-            kit lint http-echo --scripts SCRIPTS            | 0  | http-echo
+            kit lint http-echo --scripts SCRIPTS            | 0  | 1 kit, 0 errors
             node confirm-lost node-b --yes                  | 5  | may still run
-            failover approve web                            | 0  | does not wait for an answer
+            failover approve web                            | 0  | web is in service on node-a
             failover reject web                             | 0  | does not wait for an answer
             completion bash                                 | 0  | __complete
             help vip                                        | 0  | repair
