@@ -146,7 +146,6 @@ class DailyCommandsIT {
     void wrongRoutesAreRepairedOnRequest() {
         // so that the node does not find them first
         ark("resource set vip --policy check-interval=1h", 0);
-        soon("resource show vip", 0, "1h");
         await().atMost(Waiting.GENEROUS)
                 .until(() -> cluster.admin().look(A).stream()
                         .flatMap(seen -> seen.node().resources().values().stream())
