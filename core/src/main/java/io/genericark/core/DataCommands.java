@@ -88,12 +88,13 @@ final class DataCommands {
         var before = tx.state().dataOf(tag);
         var after = before.with(changed, tx.index, tx.atMillis);
         tx.data = tx.data.with(tag, after);
+        var owner = tx.state().placementOf(tag).owner();
         changed.forEach((node, copy) -> {
             var was = before.copies().get(node);
-            var obstacle = after.obstacle(tag, node);
-            if (obstacle != null && (was == null || was.state() != copy.state())) {
-                tx.warning(tag, "{} cannot take over: {}. Next: ark data status", node, obstacle);
-            } else if (obstacle == null && was != null && !before.isCurrentOn(node)) {
+            var problem = after.problem(tag, node, owner);
+            if (problem != null && (was == null || was.state() != copy.state())) {
+                tx.warning(tag, "{}. Next: ark data status", problem);
+            } else if (problem == null && was != null && !before.isCurrentOn(node)) {
                 tx.info(tag, "the copy of {} on {} is current again", tag, node);
             }
         });

@@ -46,6 +46,17 @@ public record DataCopies(long version, SortedMap<NodeId, DataCopy> copies, Sorte
                 };
     }
 
+    /** What it means that the node's copy is not current, or null when it is. */
+    public @Nullable Message problem(Tag tag, NodeId node, @Nullable NodeId owner) {
+        var obstacle = obstacle(tag, node);
+        if (obstacle == null) {
+            return null;
+        }
+        return node.equals(owner)
+                ? Message.of("{} is the owner, but {}", node, obstacle)
+                : Message.of("{} cannot take over: {}", node, obstacle);
+    }
+
     /** Nodes that are not named keep their state. */
     DataCopies with(SortedMap<NodeId, DataCopy> changed, long index, long atMillis) {
         var all = new TreeMap<>(copies);

@@ -53,6 +53,15 @@ class DataCommandsTest {
     }
 
     @Test
+    void theOwnerIsNotToldThatItCannotTakeOver() {
+        var failed = new TreeMap<>(Map.of(A, new DataCopy(DataState.INCONSISTENT, "its disk has failed", "")));
+        var version = state.dataOf(DISK).version();
+
+        assertThat(accept(new Command.ReportData(A, 1, state.placementOf(DISK).epoch(), DISK, version, failed)))
+                .containsExactly("a is the owner, but its copy of disk is inconsistent. Next: ark data status");
+    }
+
+    @Test
     void aFormerOwnerMayNotWriteAlone() {
         loseA();
 

@@ -81,15 +81,16 @@ record Condition(AlertKind kind, String subject, Diagnostic text) {
     private static void ofData(ClusterState state, Tag tag, SortedMap<String, Condition> found) {
         var data = state.dataOf(tag);
         var extendedTo = Objects.requireNonNull(state.resources().get(tag)).priorities();
-        data.copies().forEach((node, copy) -> {
-            if (extendedTo.containsKey(node) && !data.isCurrentOn(node)) {
-                var text = Diagnostic.warning(
-                        "the copy of " + tag + " on " + node + " is not current, so it cannot take over",
-                        copy.why(),
-                        copy.next());
+        for (var node : extendedTo.keySet()) {
+            var problem = data.problem(tag, node, state.placementOf(tag).owner());
+            if (problem != null) {
+                var copy = data.copies().get(node);
+                var text = copy == null
+                        ? Diagnostic.warning(problem.text(), "no check has reported it", "")
+                        : Diagnostic.warning(problem.text(), copy.why(), copy.next());
                 found.put("data " + tag + " " + node, warning(tag.value(), text, "ark data status"));
             }
-        });
+        }
     }
 
     private static Condition warning(String subject, Diagnostic text, String next) {

@@ -6,6 +6,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The copies of replicated data, on each node that their resource is extended to. */
@@ -50,15 +51,15 @@ public final class DataView {
     }
 
     static List<Problem> problems(ClusterState state) {
-        return of(state).stream()
-                .filter(copy -> !copy.current())
-                .map(copy -> Problem.warning(
-                        copy.tag().value(),
-                        Message.of(
-                                "{} cannot take over: {}",
-                                copy.node(),
-                                state.dataOf(copy.tag()).obstacle(copy.tag(), copy.node())),
-                        Message.of("ark data status")))
-                .toList();
+        var problems = new ArrayList<Problem>();
+        for (var copy : of(state)) {
+            var tag = copy.tag();
+            var problem = state.dataOf(tag)
+                    .problem(tag, copy.node(), state.placementOf(tag).owner());
+            if (problem != null) {
+                problems.add(Problem.warning(tag.value(), problem, Message.of("ark data status")));
+            }
+        }
+        return problems;
     }
 }
