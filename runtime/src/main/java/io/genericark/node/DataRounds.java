@@ -19,22 +19,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /** Has the kits of this node's services check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
 record DataRounds(NodeId self, Outside outside) {
     static final Duration INTERVAL = Duration.ofSeconds(3);
-
-    private static final long PATIENCE_MILLIS = 5_000;
 
     /** What this needs of the node. */
     interface Outside {
@@ -51,15 +43,29 @@ record DataRounds(NodeId self, Outside outside) {
         void report(List<Diagnostic> problems);
     }
 
+    /** Why the other copies may not be marked as outdated: without a check, they would stay so for good. */
+    static Optional<String> refusal(ClusterState state, List<KitInfo> kits, Command.OutdateData command) {
+        var resource = state.resources().get(command.tag());
+        return resource == null || state.data().containsKey(resource.tag()) || isChecked(resource, kits)
+                ? Optional.empty()
+                : Optional.of("the kit of " + resource.tag()
+                        + " has no dataCheck, so its copies would stay outdated for good;"
+                        + " nothing was done. Next: name the resource of the replicated storage: ark resource list");
+    }
+
+    private static boolean isChecked(Resource resource, List<KitInfo> kits) {
+        var name = KitCompatibility.bare(resource.kit());
+        return kits.stream()
+                .anyMatch(kit ->
+                        kit.descriptor().name().equals(name) && kit.abilities().contains(Ability.DATA_CHECK));
+    }
+
     void round() throws InterruptedException {
         var state = outside.state();
-        Set<String> able = outside.kits().stream()
-                .filter(kit -> kit.abilities().contains(Ability.DATA_CHECK))
-                .map(kit -> kit.descriptor().name())
-                .collect(Collectors.toSet());
+        var kits = outside.kits();
         var problems = new ArrayList<Diagnostic>();
         for (var resource : state.resources().values()) {
-            if (able.contains(KitCompatibility.bare(resource.kit())) && isServed(state, resource)) {
+            if (isServed(state, resource) && isChecked(resource, kits)) {
                 check(state, resource)
                         .map(why -> Diagnostic.warning(
                                 "the copies of " + resource.tag() + " cannot be checked",
@@ -85,18 +91,8 @@ record DataRounds(NodeId self, Outside outside) {
      */
     private Optional<String> check(ClusterState before, Resource resource) throws InterruptedException {
         var placement = before.placementOf(resource.tag());
-        FromHost.Finished finished;
-        try {
-            finished = outside.check(resource, placement.parametersOn(self, resource))
-                    .get(
-                            2 * resource.policy().timeoutMillis(Action.QUICK_CHECK) + PATIENCE_MILLIS,
-                            TimeUnit.MILLISECONDS); // it may wait for a quickCheck
-        } catch (TimeoutException e) {
-            return Optional.of("the kit did not answer in time");
-        } catch (ExecutionException e) {
-            return Optional.of(
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
-        }
+        var timeoutMillis = 2 * resource.policy().timeoutMillis(Action.QUICK_CHECK); // it may wait for a quickCheck
+        var finished = KitAnswers.await(outside.check(resource, placement.parametersOn(self, resource)), timeoutMillis);
         if (finished.outcome() != Outcome.OK) {
             return finished.outcome() == Outcome.CANCELLED ? Optional.empty() : Optional.of(finished.reason());
         }

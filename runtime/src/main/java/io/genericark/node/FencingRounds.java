@@ -13,11 +13,7 @@ import io.genericark.kithost.protocol.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +26,6 @@ final class FencingRounds {
 
     /** A problem is checked again sooner, so that it disappears soon after it is fixed. */
     private static final Duration AGAIN = Duration.ofMinutes(5);
-
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final NodeId self;
     private final Duration interval;
@@ -95,21 +89,13 @@ final class FencingRounds {
     }
 
     private List<Diagnostic> check(FencingSettings settings, NodeId target) throws InterruptedException {
-        try {
-            var finished = outside.check(settings, target)
-                    .get(CHECK_TIMEOUT.plus(PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
-            return finished.outcome() == Outcome.OK
-                    ? finished.findings().stream()
-                            .filter(f -> f.severity() != Preflight.Severity.OK)
-                            .map(f -> problem(severity(f), target, f.what() + ": " + f.why(), f.next()))
-                            .toList()
-                    : List.of(problem(severity(finished.outcome()), target, finished.reason(), ""));
-        } catch (TimeoutException e) {
-            return List.of(problem(Severity.INFO, target, "the check did not end in time", ""));
-        } catch (ExecutionException e) {
-            var cause = Objects.requireNonNullElse(e.getCause(), e);
-            return List.of(problem(Severity.INFO, target, String.valueOf(cause.getMessage()), ""));
-        }
+        var finished = KitAnswers.await(outside.check(settings, target), CHECK_TIMEOUT.toMillis());
+        return finished.outcome() == Outcome.OK
+                ? finished.findings().stream()
+                        .filter(f -> f.severity() != Preflight.Severity.OK)
+                        .map(f -> problem(severity(f), target, f.what() + ": " + f.why(), f.next()))
+                        .toList()
+                : List.of(problem(severity(finished.outcome()), target, finished.reason(), ""));
     }
 
     private static Severity severity(Preflight.Finding finding) {

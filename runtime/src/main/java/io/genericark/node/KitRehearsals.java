@@ -12,17 +12,11 @@ import io.genericark.kithost.protocol.FromHost;
 import io.genericark.kithost.protocol.KitAction;
 import io.genericark.rehearsal.RehearsalFindings;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Rehearses one resource with its kit: the plan of a restore on this node, and the deep preflight. Changes nothing; blocks. */
 record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHosts) implements RehearsalRounds.Kits {
-    private static final long PATIENCE_MILLIS = 5_000;
-
     @Override
     public Optional<RehearsalFindings> rehearse(Resource resource) throws InterruptedException {
         if (needsItsChildren(resource)) {
@@ -48,26 +42,9 @@ record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHost
         var parameters =
                 self.equals(placement.owner()) ? placement.parametersOn(self, resource) : resource.parametersOn(self);
         var timeoutMillis = resource.policy().timeoutMillis(Action.QUICK_CHECK);
-        try {
-            return findings(
-                    action,
-                    kitHosts.inspect(
-                                    resource.tag().value(),
-                                    resource.id(),
-                                    resource.kit(),
-                                    action,
-                                    parameters,
-                                    timeoutMillis)
-                            .get(
-                                    2 * timeoutMillis + PATIENCE_MILLIS,
-                                    TimeUnit.MILLISECONDS)); // it may wait for a quickCheck
-        } catch (TimeoutException e) {
-            return unchecked(action, "the kit did not answer in time");
-        } catch (ExecutionException e) {
-            return unchecked(
-                    action,
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
-        }
+        var answer = kitHosts.inspect(
+                resource.tag().value(), resource.id(), resource.kit(), action, parameters, timeoutMillis);
+        return findings(action, KitAnswers.await(answer, 2 * timeoutMillis)); // it may wait for a quickCheck
     }
 
     static RehearsalFindings findings(KitAction action, FromHost.Finished finished) {

@@ -123,7 +123,9 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.Configuration configuration -> configured.get();
             case AdminRequest.Plugins asked -> plugins.list();
             case AdminRequest.ChangePlugin change -> plugins.change(change, by);
-            case AdminRequest.Fence(NodeId node) -> new RequestedFencing(self, kitHosts).shutDown(keeper.state(), node);
+            case AdminRequest.Fence(NodeId node) ->
+                new RequestedFencing(self, kitHosts)
+                        .shutDown(keeper.state(), report.get().quorum(), node);
             case AdminRequest.FormCluster form -> form(by);
             case AdminRequest.Watch watch -> failed(Failure.BAD_REQUEST, "watch is a stream");
         };
@@ -137,9 +139,12 @@ final class NodeAdmin implements AdminService {
         if (problem.isPresent()) {
             return failed(Failure.REFUSED, problem.get().text());
         }
-        var impossible = submit.command() instanceof Command.SetTiming(Timing timing)
-                ? TimingInForce.refusal(timing)
-                : Optional.<String>empty();
+        Optional<String> impossible = switch (submit.command()) {
+            case Command.SetTiming(Timing timing) -> TimingInForce.refusal(timing);
+            case Command.OutdateData outdate ->
+                DataRounds.refusal(keeper.state(), kitHosts.kits().kits(), outdate);
+            default -> Optional.empty();
+        };
         if (impossible.isPresent()) {
             return failed(Failure.REFUSED, impossible.get());
         }

@@ -19,12 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -39,7 +35,6 @@ final class PreflightRounds {
     /** A problem is checked again sooner, so that it disappears soon after it is fixed. */
     private static final Duration AGAIN = Duration.ofMinutes(5);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final int PROBLEMS_KEPT = 10;
 
     private final NodeId self;
@@ -137,28 +132,12 @@ final class PreflightRounds {
     }
 
     private Examination examine(Resource resource) throws InterruptedException {
-        var examination = ended(resource);
+        var finished =
+                KitAnswers.await(outside.preflight(resource), resource.policy().timeoutMillis(Action.QUICK_CHECK));
+        var examination = new Examination(
+                resource.tag(), resource.kit(), finished.outcome().name(), finished.reason(), finished.findings());
         remember(resource, examination);
         return examination;
-    }
-
-    private Examination ended(Resource resource) throws InterruptedException {
-        var longest = resource.policy().timeoutMillis(Action.QUICK_CHECK) + PATIENCE.toMillis();
-        try {
-            var finished = outside.preflight(resource).get(longest, TimeUnit.MILLISECONDS);
-            return new Examination(
-                    resource.tag(), resource.kit(), finished.outcome().name(), finished.reason(), finished.findings());
-        } catch (TimeoutException e) {
-            return unknown(resource, "no result within " + longest + " ms");
-        } catch (ExecutionException e) {
-            var cause = Objects.requireNonNullElse(e.getCause(), e);
-            return unknown(resource, String.valueOf(cause.getMessage()));
-        }
-    }
-
-    private static Examination unknown(Resource resource, String why) {
-        var text = "the preflight did not finish: " + why;
-        return new Examination(resource.tag(), resource.kit(), Outcome.UNKNOWN.name(), text, List.of());
     }
 
     /** Keeps the last known result of whatever could not be checked this time. */

@@ -2,6 +2,7 @@ package io.genericark.node;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
+import io.genericark.admin.NodeReport;
 import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.FencingOrder;
@@ -16,7 +17,10 @@ import java.util.concurrent.ExecutionException;
  * shortens no wait. Blocks until the kit has finished.
  */
 record RequestedFencing(NodeId self, FencingAttempts.Host host) {
-    AdminReply shutDown(ClusterState state, NodeId node) {
+    AdminReply shutDown(ClusterState state, NodeReport.Quorum quorum, NodeId node) {
+        if (quorum == NodeReport.Quorum.NO) { // the other node may be part of the majority, and serve
+            return new AdminReply.Failed(Failure.NO_QUORUM, self + " reaches no majority");
+        }
         var fencing = state.fencing();
         var known = state.nodes().get(node);
         if (known == null) {

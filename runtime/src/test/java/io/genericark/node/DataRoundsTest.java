@@ -84,6 +84,19 @@ class DataRoundsTest implements DataRounds.Outside {
         assertThat(reported).isEmpty();
     }
 
+    @Test
+    void copiesThatNothingChecksCannotBeOutdated() throws InterruptedException {
+        var outdate = new Command.OutdateData(DISK, A);
+
+        assertThat(DataRounds.refusal(state, List.of(), outdate).orElseThrow()).contains("has no dataCheck");
+        assertThat(DataRounds.refusal(state, kits(), outdate)).isEmpty();
+
+        new DataRounds(A, this).round();
+        assertThat(DataRounds.refusal(state, List.of(), outdate))
+                .as("while the kit-host restarts")
+                .isEmpty();
+    }
+
     @Override
     public ClusterState state() {
         return state;

@@ -74,6 +74,7 @@ final class Database implements Scenario {
         var cut = Files.createFile(directory.resolve("link-down"));
         require(cluster, owner, "ark data outdate disk", 0);
         require(cluster, other, "ark data outdate disk", REFUSED);
+        require(cluster, owner, "ark data outdate db", REFUSED);
         awaitRows(ledger);
 
         cluster.kill(owner);
