@@ -2,7 +2,6 @@ package io.genericark.kithost.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
@@ -31,8 +30,8 @@ class NfsServerKitTest extends FileServerContract {
         Services.need(Path.of("/usr/bin/ganesha.nfsd"), "nfs-ganesha nfs-ganesha-vfs");
         Services.need(Path.of("/usr/bin/nfs-cp"), "libnfs-utils");
         Services.needRoot();
-        assumeFalse(
-                Files.exists(Path.of("/run/rpcbind.sock")),
+        Services.needNo(
+                Path.of("/run/rpcbind.sock"),
                 "Ganesha would change this machine's rpcbind; systemctl stop rpcbind.socket rpcbind");
         home = directory;
         return Map.of(

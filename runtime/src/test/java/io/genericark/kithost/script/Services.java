@@ -1,5 +1,6 @@
 package io.genericark.kithost.script;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -27,6 +28,12 @@ final class Services {
         assumeTrue(
                 Files.exists(program) || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")),
                 program + " is missing; apt-get install " + debianPackage);
+    }
+
+    /** For a service of this machine that the test would disturb. */
+    static void needNo(Path socket, String why) {
+        assumeTrue(!Files.exists(socket) || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), why);
+        assertThat(socket).as(why).doesNotExist();
     }
 
     /** These kits mount, and start programs as another user. */
