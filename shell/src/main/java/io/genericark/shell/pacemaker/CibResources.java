@@ -87,13 +87,15 @@ final class CibResources {
     }
 
     private static String alternative(String kit) {
-        var onOneDisk = "put the data on a shared or replicated disk, and use --kit ";
         return switch (kit) {
             case "ocf:heartbeat:pgsql", "ocf:heartbeat:pgsqlms" ->
                 "use the kit postgresql, which replicates: docs/scenarios/postgresql.md";
-            case "ocf:heartbeat:redis" -> onOneDisk + kit + " --param promotable=true: docs/adapters.md";
-            case "ocf:heartbeat:galera", "ocf:heartbeat:mariadb", "ocf:heartbeat:mysql" ->
-                onOneDisk + "ocf:heartbeat:mysql: docs/adapters.md";
+            case "ocf:heartbeat:redis" ->
+                "put the data on a shared or replicated disk, and use the kit redis: docs/applications.md";
+            case "ocf:heartbeat:galera", "ocf:heartbeat:mariadb" ->
+                "use the kit mariadb, which replicates: docs/scenarios/mariadb.md";
+            case "ocf:heartbeat:mysql" ->
+                "put the data on a shared or replicated disk, and use --kit " + kit + ": docs/adapters.md";
             case "ocf:linbit:drbd" -> "use the kit drbd";
             default -> "for " + kit + ", see \"Promotable agents\" in docs/adapters.md";
         };

@@ -149,7 +149,7 @@ class CibTranslationTest {
                 .extracting(Remark::text)
                 .containsExactly(
                         "promotable clone cache-clone" + why + "put the data on a shared or replicated disk, and use"
-                                + " --kit ocf:heartbeat:redis --param promotable=true: docs/adapters.md",
+                                + " the kit redis: docs/applications.md",
                         "promotable clone ms-pg" + why
                                 + "use the kit postgresql, which replicates: docs/scenarios/postgresql.md",
                         "promotable clone ms-own" + why + "for ocf:x:y, see \"Promotable agents\" in docs/adapters.md",
