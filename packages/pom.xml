@@ -197,6 +197,8 @@
                     <rule><when><prefix>/opt/ark/java/lib/jspawnhelper</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/systemd/before-</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/systemd/after-</prefix></when><mode>0755</mode><last>true</last></rule>
+                    <rule><when><prefix>/opt/ark/scripts/demo-disk/</prefix></when><mode>0755</mode><last>true</last></rule>
+                    <rule><when><prefix>/opt/ark/scripts/drbd/</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/scripts/filesystem/</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/scripts/http-echo/</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/scripts/lifekeeper-sample/</prefix></when><mode>0755</mode><last>true</last></rule>
