@@ -105,8 +105,9 @@ abstract class FileServerContract extends SampleKitContract {
         return failures;
     }
 
+    /** Of one size for all names: nfs-cp cannot write 4,000 bytes by NFSv4. */
     private static String contentOf(String name) {
-        return (name + "\n").repeat(400);
+        return (name + "\n").repeat(400).substring(0, 2800);
     }
 
     @Test
