@@ -6,6 +6,7 @@ import io.genericark.core.Monitoring;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeMode;
 import io.genericark.core.NodeRole;
+import io.genericark.core.Phase;
 import io.genericark.core.Policy;
 import io.genericark.core.Resource;
 import io.genericark.core.Switchback;
@@ -98,15 +99,24 @@ final class Operator {
             for (var placement : state.placements().values()) {
                 var owner = placement.owner();
                 if (owner != null) {
-                    placement
-                            .release()
-                            .blocked()
-                            .keySet()
+                    placement.release().blocked().keySet().stream()
+                            .filter(tag -> !servesUnchecked(world.machine(owner), tag))
                             .forEach(tag -> endByHand(world.machine(owner), placement.incarnation(), tag));
                 }
             }
             endByHand();
         });
+    }
+
+    /** Its owner has restored it again, and without a quickCheck nothing could detect that it was stopped. */
+    private boolean servesUnchecked(Machine owner, Tag tag) {
+        var state = world.log.newest();
+        var resource = state.resources().get(tag);
+        return resource != null
+                && resource.kit().equals(KitHost.BARE)
+                && resource.wanted()
+                && state.placementOf(tag).phase() == Phase.PLACED
+                && owner.acting.works(tag);
     }
 
     private void endByHand(Machine machine, long incarnation, Tag tag) {
