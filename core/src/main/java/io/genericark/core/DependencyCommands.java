@@ -1,5 +1,7 @@
 package io.genericark.core;
 
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class DependencyCommands {
         var joined = join(tx, upper, lower, c);
         requireExtended(tx, joined.owner(), c);
         requireNothingLeft(tx, joined.owner(), c);
+        requireCurrentData(tx, joined.owner(), c);
         tx.placements = tx.placements.without(Hierarchies.of(state, c.parent()).key());
         tx.placements = tx.placements.without(Hierarchies.of(state, c.child()).key());
         tx.depend(new Dependency(c.parent(), c.child()));
@@ -56,7 +59,7 @@ final class DependencyCommands {
             return (upper.phase() == Phase.OUT ? lower : upper).under(++tx.epoch);
         }
         if (upper.phase() != lower.phase()
-                || !java.util.Objects.equals(upper.owner(), lower.owner())
+                || !Objects.equals(upper.owner(), lower.owner())
                 || upper.incarnation() != lower.incarnation()) {
             throw RejectedException.because(
                     "{} is on {} and {} on {}; move them to one node first: ark switchover",
@@ -80,7 +83,7 @@ final class DependencyCommands {
 
     /** Otherwise the owner would start what another node may still run. */
     private static void requireNothingLeft(ClusterTransaction tx, @Nullable NodeId owner, Command.Depend c) {
-        for (var tag : java.util.List.of(c.parent(), c.child())) {
+        for (var tag : List.of(c.parent(), c.child())) {
             var elsewhere = owner == null
                     ? null
                     : UnreleasedResources.elsewhere(tx.state(), Hierarchies.of(tx.state(), tag), owner);
@@ -90,8 +93,23 @@ final class DependencyCommands {
         }
     }
 
+    /** The half that is out of service gets its owner here, without being placed. */
+    private static void requireCurrentData(ClusterTransaction tx, @Nullable NodeId owner, Command.Depend c) {
+        if (owner == null || !tx.keeps(Safeguard.DEPEND_NEEDS_CURRENT_COPY)) {
+            return;
+        }
+        for (var tag : List.of(c.parent(), c.child())) {
+            var half = Hierarchies.of(tx.state(), tag);
+            var obstacle = DataCommands.obstacle(tx.state(), half, owner);
+            if (obstacle != null && tx.placement(half).phase() == Phase.OUT) {
+                throw RejectedException.because(
+                        "{} would move to {}, but {}. Next: ark data status", tag, owner, obstacle);
+            }
+        }
+    }
+
     private static void requireExtended(ClusterTransaction tx, @Nullable NodeId owner, Command.Depend c) {
-        for (var tag : java.util.List.of(c.parent(), c.child())) {
+        for (var tag : List.of(c.parent(), c.child())) {
             for (var member : Hierarchies.of(tx.state(), tag).members()) {
                 if (owner != null
                         && !ResourceCommands.known(tx, member).priorities().containsKey(owner)) {
@@ -116,7 +134,7 @@ final class DependencyCommands {
                     "{} does not need {} directly; see: ark resource tree", c.parent(), c.child());
         }
         tx.placements = tx.placements.without(hierarchy.key());
-        for (var half : java.util.List.of(c.parent(), c.child())) {
+        for (var half : List.of(c.parent(), c.child())) {
             var theirs = Hierarchies.of(tx.state(), half);
             tx.placement(theirs, placement.with(placement.release().of(theirs)));
         }

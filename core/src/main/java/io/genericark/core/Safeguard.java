@@ -116,6 +116,8 @@ public enum Safeguard {
     OUTDATED_BY_OWNER,
     /** A check of the copies counts only if none was declared outdated since it began. */
     DATA_REPORT_NAMES_VERSION,
+    /** A new dependency does not join a resource to a hierarchy on a node whose copy of it is outdated. */
+    DEPEND_NEEDS_CURRENT_COPY,
     /** A write to the store replaces only the version that its writer has seen. Enforced by the store, not by the core. */
     STORE_COMPARES_VERSIONS,
     /** A lease by the vote of the store counts from when the write was sent, not from its answer. */

@@ -62,6 +62,20 @@ class DataCommandsTest {
     }
 
     @Test
+    void aNewDependencyDoesNotPutAnOutdatedCopyInService() {
+        var web = new Tag("web");
+        accept(new Command.CreateResource(Resource.of(web, "web", "web", new TreeMap<>())));
+        accept(new Command.Restore(web, B));
+        accept(OUTDATE);
+        loseA();
+
+        assertThat(List.of(new Command.Depend(web, DISK), new Command.Depend(DISK, web)))
+                .extracting(this::refusal)
+                .containsOnly("disk would move to b, but its copy of disk is outdated. Next: ark data status");
+        assertThat(owner()).isNull();
+    }
+
+    @Test
     void aFormerOwnerMayNotWriteAlone() {
         loseA();
 

@@ -155,6 +155,8 @@ final class Mutation {
                 plan.small(3, Timing.FAST)
                         .only(Map.of(ISOLATE, 1), 3_000)
                         .busy(Operator.Habit.SWITCHOVERS, 1_000, 100_000);
+            case DEPEND_NEEDS_CURRENT_COPY ->
+                plan.small(3, Timing.FAST).only(Map.of(ISOLATE, 1), 3_000).busy(Operator.Habit.ANYTHING, 100, 0);
             case STORE_COMPARES_VERSIONS,
                     STORE_LEASE_FROM_SEND,
                     VOTE_IN_LOG_BEFORE_LEASE,

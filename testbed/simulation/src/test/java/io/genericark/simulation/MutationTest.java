@@ -81,6 +81,7 @@ class MutationTest {
             Map.entry(Safeguard.OUTDATED_COPY_GETS_NOTHING, 2L),
             Map.entry(Safeguard.OUTDATED_BY_OWNER, 5L),
             Map.entry(Safeguard.DATA_REPORT_NAMES_VERSION, 13L),
+            Map.entry(Safeguard.DEPEND_NEEDS_CURRENT_COPY, 139L),
             Map.entry(Safeguard.STORE_COMPARES_VERSIONS, 1_000_001L),
             Map.entry(Safeguard.STORE_LEASE_FROM_SEND, 1_000_000L),
             Map.entry(Safeguard.VOTE_IN_LOG_BEFORE_LEASE, 1_000_001L),

@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
  */
 final class ReplicatedDisk implements Invariant {
     static final Set<Safeguard> SAFEGUARDS = Set.of(
-            Safeguard.OUTDATED_COPY_GETS_NOTHING, Safeguard.OUTDATED_BY_OWNER, Safeguard.DATA_REPORT_NAMES_VERSION);
+            Safeguard.OUTDATED_COPY_GETS_NOTHING,
+            Safeguard.OUTDATED_BY_OWNER,
+            Safeguard.DATA_REPORT_NAMES_VERSION,
+            Safeguard.DEPEND_NEEDS_CURRENT_COPY);
 
     /** Separates its random stream from all others, so that each seed without such a disk keeps its meaning. */
     private static final long STREAM = 0x64726264;
