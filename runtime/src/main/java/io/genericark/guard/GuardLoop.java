@@ -51,6 +51,8 @@ final class GuardLoop {
     private LastWill will = LastWill.NONE;
     private long leaseNanos = NO_LEASE;
     private long stoodNanos;
+    /** The last wake, if there was a lease then: from there on, any delay uses up fence budget, also one outside the wait. */
+    private long wokeNanos = NO_LEASE;
     /** Whether nothing has been released since the guard's start or its last lease. */
     private boolean isAllThere = true;
 
@@ -86,9 +88,11 @@ final class GuardLoop {
 
     private @Nullable Order await() throws InterruptedException {
         long wait = Math.clamp(leaseNanos - now(), 0, TICK_NANOS);
-        long due = now() + wait;
+        long due = Math.min(wokeNanos, now()) + wait;
         Order order = orders.poll(wait, TimeUnit.NANOSECONDS);
-        long late = (now() - due) / 1_000_000;
+        long woke = now();
+        wokeNanos = leaseNanos == NO_LEASE ? NO_LEASE : woke;
+        long late = (woke - due) / 1_000_000;
         if (late >= LATE_MILLIS) {
             around.answers().accept(new Answer.Late(late));
         }

@@ -32,6 +32,7 @@ public final class NodeLoop {
     private final LinkedBlockingQueue<NodeEvent> events = new LinkedBlockingQueue<>();
     private volatile NodeView view;
     private long wakeAtNanos;
+    private long wokeNanos;
     private volatile State state = State.RUNNING;
 
     private enum State {
@@ -83,6 +84,7 @@ public final class NodeLoop {
 
     /** Processes events until {@link #end}. */
     public void run() {
+        wokeNanos = clocks.bootNanos();
         try {
             while (state == State.RUNNING) {
                 step(nextEvent());
@@ -95,10 +97,15 @@ public final class NodeLoop {
         }
     }
 
+    /** A pause may begin during a step as well as during the wait, so it is measured from one wake to the next. */
     private NodeEvent nextEvent() throws InterruptedException {
-        var due = Math.max(wakeAtNanos, clocks.bootNanos());
-        var event = events.poll(due - clocks.bootNanos(), TimeUnit.NANOSECONDS);
-        noteStandstill((clocks.bootNanos() - due) / NANOS_PER_MILLI);
+        var now = clocks.bootNanos();
+        var wait = Math.max(wakeAtNanos, now) - now;
+        var event = events.poll(wait, TimeUnit.NANOSECONDS);
+        var woke = clocks.bootNanos();
+        var overslept = Math.max(0, woke - now - wait);
+        noteStandstill((now - wokeNanos + overslept) / NANOS_PER_MILLI);
+        wokeNanos = woke;
         return event == null ? new NodeEvent.Woke() : event;
     }
 
@@ -106,8 +113,8 @@ public final class NodeLoop {
         if (lateMillis > STANDSTILL_MILLIS) {
             host.note(
                     Severity.WARNING,
-                    "this node was paused for " + lateMillis + " ms: its process was stopped, swapped out, or got no"
-                            + " CPU time");
+                    "this node was paused for " + lateMillis + " ms: its process was stopped, swapped out, waited for"
+                            + " the disk, or got no CPU time");
         }
     }
 

@@ -43,6 +43,7 @@ class GuardLoopTest {
 
     private final AtomicLong boottimeNanos = new AtomicLong(100 * SECOND);
     private final AtomicLong wallAheadMillis = new AtomicLong(1_000_000);
+    private final AtomicLong pauseAtNextAnswerNanos = new AtomicLong();
     private final AtomicBoolean successorWaits = new AtomicBoolean();
     private final AtomicInteger reboots = new AtomicInteger();
     private final BlockingQueue<Order> orders = new LinkedBlockingQueue<>();
@@ -70,7 +71,10 @@ class GuardLoopTest {
                         boottimeNanos::get,
                         () -> boottimeNanos.get() / 1_000_000 + wallAheadMillis.get(),
                         new Release(new HeldFiles(new ReleaseFiles(directory))),
-                        answers::add,
+                        answer -> {
+                            boottimeNanos.addAndGet(pauseAtNextAnswerNanos.getAndSet(0));
+                            answers.add(answer);
+                        },
                         reports::add,
                         successorWaits::get,
                         reboots::incrementAndGet,
@@ -98,6 +102,14 @@ class GuardLoopTest {
         arm(200);
         wallAheadMillis.addAndGet(5_000);
         awaitReport(Cause.CLOCK_JUMPED);
+    }
+
+    @Test
+    void aPauseWhileAnOrderIsHandledIsReportedAsLateness() {
+        arm(200);
+        pauseAtNextAnswerNanos.set(3 * SECOND);
+        arm(201);
+        awaitAnswer(new Answer.Late(2_980));
     }
 
     @Test

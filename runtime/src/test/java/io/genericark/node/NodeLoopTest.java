@@ -18,6 +18,7 @@ import io.genericark.core.node.Activity;
 import io.genericark.core.node.FencingOrder;
 import io.genericark.core.node.Lease;
 import io.genericark.core.node.NackReason;
+import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.QuorumLoss;
 import io.genericark.core.node.Reachability;
@@ -50,10 +51,29 @@ class NodeLoopTest {
         assertThat(around.letGo).containsExactly("the machine was paused for about 1500 ms");
     }
 
+    @Test
+    @Timeout(60)
+    void aPauseInTheMiddleOfAStepIsLogged() {
+        around.wallMillis.addAll(List.of(0L, 0L, 60_000L));
+        around.pauseAtNextHeartbeatNanos = 30_000_000_000L;
+        var loop = around.loop();
+        loop.post(new NodeEvent.Woke());
+        loop.post(new NodeEvent.Woke());
+
+        loop.run();
+
+        assertThat(around.notes)
+                .filteredOn(note -> note.startsWith("this node was paused for 30000 ms"))
+                .hasSize(1);
+    }
+
     /** Holds a lease forever, and neither hears nor sends anything. */
     private static final class Surroundings implements Ports.Clocks, Ports.Paths, Ports.Store, Ports.Hands, Ports.Host {
         final Deque<Long> wallMillis = new ArrayDeque<>();
         final List<String> letGo = new ArrayList<>();
+        final List<String> notes = new ArrayList<>();
+        long pauseAtNextHeartbeatNanos;
+        private long bootNanos;
         private NodeLoop loop = loop();
 
         NodeLoop loop() {
@@ -99,7 +119,16 @@ class NodeLoopTest {
         }
 
         private static ClusterState joined(NodeId self) {
-            var form = new Command.Form("test", Timing.DEFAULT, new TreeMap<>(Map.of(self, NodeRole.VOTER)));
+            var form = new Command.Form(
+                    "test",
+                    Timing.DEFAULT,
+                    new TreeMap<>(Map.of(
+                            self,
+                            NodeRole.VOTER,
+                            new NodeId("node-b"),
+                            NodeRole.VOTER,
+                            new NodeId("node-c"),
+                            NodeRole.VOTER)));
             var formed = ClusterMachine.apply(ClusterState.EMPTY, 1, new Submission(form, "test", 0));
             var join = new Submission(new Command.Join(self, 1), "test", 0);
             return ClusterMachine.apply(formed.state(), 2, join).state();
@@ -107,7 +136,7 @@ class NodeLoopTest {
 
         @Override
         public long bootNanos() {
-            return 0;
+            return bootNanos;
         }
 
         /** The listed values, then the last one repeatedly. */
@@ -129,7 +158,10 @@ class NodeLoopTest {
         public void write(String store, StoreVote vote, long over) {}
 
         @Override
-        public void sendHeartbeat(NodeId to, long incarnation, long round, Reachability hearing) {}
+        public void sendHeartbeat(NodeId to, long incarnation, long round, Reachability hearing) {
+            bootNanos += pauseAtNextHeartbeatNanos;
+            pauseAtNextHeartbeatNanos = 0;
+        }
 
         @Override
         public void sendAck(NodeId to, long incarnation, long toIncarnation, long round, long votersVersion) {}
@@ -138,7 +170,7 @@ class NodeLoopTest {
         public void sendNack(NodeId to, long toIncarnation, long round, NackReason reason) {}
 
         @Override
-        public void leaseUntil(long bootNanos) {}
+        public void leaseUntil(long untilNanos) {}
 
         @Override
         public boolean isGuarded() {
@@ -170,7 +202,9 @@ class NodeLoopTest {
         public void takeIncarnation(long atLeast) {}
 
         @Override
-        public void note(Severity severity, String text) {}
+        public void note(Severity severity, String text) {
+            notes.add(text);
+        }
 
         @Override
         public void halt(String why) {
