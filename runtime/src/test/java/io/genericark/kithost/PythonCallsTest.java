@@ -1,5 +1,6 @@
 package io.genericark.kithost;
 
+import static io.genericark.kithost.protocol.KitAction.DATA_CHECK;
 import static io.genericark.kithost.protocol.KitAction.DEEP_CHECK;
 import static io.genericark.kithost.protocol.KitAction.PLAN;
 import static io.genericark.kithost.protocol.KitAction.PREFLIGHT;
@@ -7,6 +8,7 @@ import static io.genericark.kithost.protocol.KitAction.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.genericark.api.DataCheck;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
 import io.genericark.kithost.protocol.FromHost;
@@ -55,6 +57,7 @@ class PythonCallsTest {
                 def deep_check(ctx): return {'health': 'failed', 'reason': 'stopped'}
                 def plan(ctx): return ['start it'] if ctx.dry_run else []
                 def preflight(ctx): return [{'severity': 'warning', 'what': 'disk', 'why': '90 % full'}]
+                def data_check(ctx): return [{'node': 'b', 'state': 'outdated', 'why': 'cut off'}]
                 """);
         scripts.file("modest.py", """
                 kit = {'needs': []}
@@ -147,6 +150,9 @@ class PythonCallsTest {
         assertThat(host.run("calls", PREFLIGHT, "calls", code, 1, TIMEOUT_MILLIS)
                         .findings())
                 .containsExactly(new Preflight.Finding(Preflight.Severity.WARNING, "disk", "90 % full", ""));
+        assertThat(host.run("calls", DATA_CHECK, "calls", code, 1, TIMEOUT_MILLIS)
+                        .copies())
+                .containsExactly(new DataCheck.Copy("b", DataCheck.State.OUTDATED, "cut off", ""));
     }
 
     private void secret() throws IOException {

@@ -1,5 +1,6 @@
 package io.genericark.kithost;
 
+import static io.genericark.kithost.protocol.KitAction.DATA_CHECK;
 import static io.genericark.kithost.protocol.KitAction.DEEP_CHECK;
 import static io.genericark.kithost.protocol.KitAction.PLAN;
 import static io.genericark.kithost.protocol.KitAction.PREFLIGHT;
@@ -10,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.genericark.api.DataCheck;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
 import io.genericark.kithost.child.Account;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What scripts ask of the host, in a real kit-host process that all tests share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,7 +58,7 @@ class ScriptCallsTest {
                 const run = (ctx) => new Function('ctx', ctx.param('code'))(ctx);
                 export function restore(ctx) { ctx.warn(JSON.stringify(run(ctx) ?? null)); }
                 export function remove() {}
-                export const quickCheck = run, deepCheck = run, plan = run, preflight = run;
+                export const quickCheck = run, deepCheck = run, plan = run, preflight = run, dataCheck = run;
                 """;
         scripts.file("calls.js", "export const kit = { " + body);
         scripts.file("trusted.js", "export const kit = { needs: ['exec', 'files', 'processes', 'secrets'], " + body);
@@ -634,5 +637,26 @@ class ScriptCallsTest {
                         new Preflight.Finding(Preflight.Severity.ERROR, "data directory", "missing", "run initdb"));
         assertThat(ask(PREFLIGHT, "return [{ severity: 'bad', what: 'x' }]").reason())
                 .contains("expected {severity: 'ok'");
+    }
+
+    @Test
+    void dataCheckGivesCopies() {
+        FromHost.Finished finished = ask(DATA_CHECK, """
+                return [{ node: 'a', state: 'current' },
+                        { node: 'b', state: 'split-brain', why: 'both wrote', next: 'pick one' }]""");
+
+        assertThat(finished.copies())
+                .containsExactly(
+                        new DataCheck.Copy("a", DataCheck.State.CURRENT, "", ""),
+                        new DataCheck.Copy("b", DataCheck.State.SPLIT_BRAIN, "both wrote", "pick one"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{ node: 'b', state: 'behind' }", "{ node: 'b' }", "{ state: 'current' }", "'b'"})
+    void oneCopyThatIsNotUnderstoodVoidsTheDataCheck(String copy) {
+        FromHost.Finished finished = ask(DATA_CHECK, "return [{ node: 'a', state: 'current' }, " + copy + "]");
+
+        assertThat(finished.copies()).isEmpty();
+        assertThat(finished.reason()).contains("expected {node, state: 'current'");
     }
 }
