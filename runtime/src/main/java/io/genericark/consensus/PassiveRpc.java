@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -101,10 +102,13 @@ final class PassiveRpc implements RaftServerRpc {
                 .mapToLong(CommitInfoProto::getCommitIndex)
                 .max()
                 .orElse(request.getLeaderCommit());
-        return with.voter().follow(committed, state -> {
+        Function<VoterState, Step<AppendEntriesReplyProto>> append = state -> {
             Step<AppendEntriesReplyProto> step = FollowerSteps.append(state, request);
             return step.next().equals(state) ? step : new Step<>(snapshot.compacted(step.next()), step.answer());
-        });
+        };
+        return request.getInitializing()
+                ? with.voter().join(append)
+                : with.voter().follow(committed, append);
     }
 
     @Override
@@ -114,12 +118,19 @@ final class PassiveRpc implements RaftServerRpc {
         }
         Correspondence with = following(request.getServerRequest());
         Optional<VoterState.Snapshot> whole = with.parts().add(request);
-        return whole.isEmpty()
-                ? FollowerSteps.installReply(request, request.getLeaderTerm(), InstallSnapshotResult.SUCCESS)
-                : with.voter()
-                        .follow(
-                                whole.get().last().getIndex(),
-                                state -> FollowerSteps.install(state, request, whole.get()));
+        if (whole.isEmpty()) {
+            return FollowerSteps.installReply(request, request.getLeaderTerm(), InstallSnapshotResult.SUCCESS);
+        }
+        Function<VoterState, Step<InstallSnapshotReplyProto>> install =
+                state -> FollowerSteps.install(state, request, whole.get());
+        return isInGroup(request.getServerRequest())
+                ? with.voter().follow(whole.get().last().getIndex(), install)
+                : with.voter().join(install);
+    }
+
+    private boolean isInGroup(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(groupOf(request)).getRaftConf().getPeer(RatisTuning.raftId(receiver(request)))
+                != null;
     }
 
     private static RaftGroupId groupOf(RaftRpcRequestProto request) {

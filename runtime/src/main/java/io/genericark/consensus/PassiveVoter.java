@@ -37,6 +37,12 @@ public interface PassiveVoter {
     <R> R follow(long committed, Function<VoterState, Step<R>> step) throws IOException;
 
     /**
+     * The same for a leader that is adding this voter. It does not rest then: Ratis adds only a peer that accepts a snapshot and answers
+     * heartbeats, even if it lacks nothing.
+     */
+    <R> R join(Function<VoterState, Step<R>> step) throws IOException;
+
+    /**
      * The result of a step.
      *
      * @param next the new state; nothing is written when it equals the old one

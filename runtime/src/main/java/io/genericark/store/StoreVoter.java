@@ -7,6 +7,7 @@ import io.genericark.core.StoreVote;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -50,22 +51,31 @@ final class StoreVoter implements PassiveVoter {
 
     @Override
     public <R> R follow(long committed, Function<VoterState, Step<R>> step) throws IOException {
+        return follow(() -> mayCatchUp(committed), step);
+    }
+
+    @Override
+    public <R> R join(Function<VoterState, Step<R>> step) throws IOException {
+        return follow(() -> true, step);
+    }
+
+    private <R> R follow(BooleanSupplier isDueAtRest, Function<VoterState, Step<R>> step) throws IOException {
         var answer = keeper.stepFromMemory(step);
         if (answer.isPresent()) {
             return answer.get();
         }
         try {
-            return askObject(committed, step);
+            return askObject(isDueAtRest, step);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while the shared object rests");
         }
     }
 
-    private <R> R askObject(long committed, Function<VoterState, Step<R>> step)
+    private <R> R askObject(BooleanSupplier isDueAtRest, Function<VoterState, Step<R>> step)
             throws IOException, InterruptedException {
         try {
-            if (!keeper.hasVote() && mayCatchUp(committed)) {
+            if (!keeper.hasVote() && isDueAtRest.getAsBoolean()) {
                 return keeper.step(keeper::mayCatchUp, step);
             }
             if (!keeper.awaitVote(NAP)) {

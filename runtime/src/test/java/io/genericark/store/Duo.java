@@ -68,6 +68,11 @@ final class Duo implements AutoCloseable {
             keepers.put(peer, newKeeper(peer));
             peers.peer(peer).use(keeper(peer).voter());
         }
+        addObjectAgain();
+    }
+
+    /** The same for an object that the peers know already. */
+    void addObjectAgain() throws Exception {
         PeerId leader = peers.leader();
         peers.peer(leader).voters().changePassive(Set.of(PassiveVoter.named(STORE)));
         await().atMost(LIMIT).until(() -> hasFollowed(leader));

@@ -65,6 +65,22 @@ class TwoPeersAndAnObjectTest {
     }
 
     @Test
+    void anObjectBecomesAVoterWhenTheSnapshotLeavesNothingToSendAndWhenItHasTheSnapshotAlready() throws Exception {
+        try (Duo duo = Duo.withoutObject(root, NO_SNAPSHOT)) {
+            PeerId first = duo.peers().leader();
+            duo.peers().submitMany(first, "without", 10);
+            duo.peers().peer(first).takeSnapshot();
+            duo.addObject();
+            duo.removeObject();
+            duo.addObjectAgain();
+
+            duo.stop(duo.other(first));
+            duo.takeVote(first);
+            assertThat(duo.peers().submit(first, "alone")).isEqualTo("11");
+        }
+    }
+
+    @Test
     void whatOnePeerDecidedAloneIsNotLostWhenTheOtherOneComesBackFirst() throws Exception {
         try (Duo duo = Duo.started(root, NO_SNAPSHOT)) {
             PeerId dies = duo.peers().leader();
