@@ -1,0 +1,60 @@
+"""aws-sim, as the machines' only AWS."""
+
+import json
+import subprocess
+import urllib.parse
+import urllib.request
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+REGION, VIP = "ap-northeast-1", "10.99.0.10"
+
+
+class SimulatedAws:
+    def __init__(self, checkout: Path, address: str, seed: int, log: Path) -> None:
+        with log.open("wb") as errors:
+            command = [checkout / "ark", "aws-sim", f"--address={address}", f"--seed={seed}"]
+            self._process = subprocess.Popen([str(word) for word in command], stdout=subprocess.PIPE, stderr=errors)
+        assert self._process.stdout
+        ready = json.loads(self._process.stdout.readline())
+        self._endpoint: str = ready["endpoint"]
+        self._vpc = ready["regions"][REGION]["main"]
+        self._http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+    def close(self) -> None:
+        self._process.kill()
+        self._process.wait()
+
+    def environment(self, node: str) -> dict[str, str]:
+        """A node that the topology does not have gets the client's instance; it never owns the VIP."""
+        instance = self._vpc["instances"].get(node, self._vpc["instances"]["client"])
+        return {"AWS_ENDPOINT_URL": self._endpoint, "AWS_EC2_METADATA_SERVICE_ENDPOINT": instance["imds"]}
+
+    def tables(self) -> list[str]:
+        return sorted(self._vpc["routeTables"].values())
+
+    def vip_holders(self) -> set[str]:
+        """The nodes that get a packet for the VIP, from any subnet."""
+        names = {instance["instance"]: name for name, instance in self._vpc["instances"].items()}
+        packets = (json.loads(self._ask("GET", f"/_sim/packet?region={REGION}&subnet={subnet}&to={VIP}")) for subnet in self._vpc["subnets"].values())
+        return {names.get(packet["instance"], "no node") for packet in packets}
+
+    def delete_route(self, table: str) -> None:
+        query = {"Action": "DeleteRoute", "Version": "2016-11-15", "RouteTableId": table, "DestinationCidrBlock": f"{VIP}/32"}
+        self._ask("POST", "/", urllib.parse.urlencode(query))
+
+    @contextmanager
+    def faulty(self, fault: dict[str, Any]) -> Iterator[None]:
+        self._ask("POST", "/_sim/faults", json.dumps({"region": REGION} | fault))
+        try:
+            yield
+        finally:
+            self._ask("DELETE", "/_sim/faults")
+
+    def _ask(self, method: str, path: str, body: str | None = None) -> bytes:
+        signature = f"AWS4-HMAC-SHA256 Credential=any/20260101/{REGION}/ec2/aws4_request, SignedHeaders=host, Signature=0"
+        request = urllib.request.Request(self._endpoint + path, body.encode() if body else None, {"Authorization": signature}, method=method)
+        with self._http.open(request, timeout=60) as response:
+            return bytes(response.read())

@@ -1,0 +1,140 @@
+"""The cluster under test: its machines, its services, and the operator's commands."""
+
+import json
+import os
+import secrets
+import shutil
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from aws import VIP, SimulatedAws
+from machine import Machine
+from network import Switch
+from system import HERE, await_condition, own_control_group, run
+from watcher import Pause, Write
+
+SERVICES = ("web", "db")
+AWS_ADDRESS = "10.77.0.254"
+PATIENCE = 300  # seconds. It covers the pauses between two retries of a hierarchy that has failed on all nodes.
+
+
+class Cluster:
+    """Three nodes and a spare machine, or two nodes and a store in a directory."""
+
+    def __init__(self, work: Path, builds: list[Path], size: int, switch: Switch, aws: SimulatedAws, group: Path) -> None:
+        self.work, self.builds, self.switch, self.aws = work, builds, switch, aws
+        self.pauses: list[Pause] = []
+        names = ("node-a", "node-b", "node-c", "node-d")
+        machines = [Machine(name, f"10.77.0.{i}", work, group, switch, aws.environment(name)) for i, name in enumerate(names, 1)]
+        self.nodes, self.spare = machines[:size], machines[-1]
+        (work / "journal").touch()
+        (work / "store").mkdir()
+        (work / "cluster.key").touch(0o600)
+        (work / "cluster.key").write_text(secrets.token_urlsafe(32))
+        for machine in (*self.nodes, self.spare):
+            machine.install(builds[0])
+            (machine.home / "scripts").mkdir()
+            shutil.copytree(HERE / "kits" / "writer", machine.home / "scripts" / "writer")
+            shutil.copy(HERE / "service.pl", machine.home)
+            self.configure(machine)
+
+    def configure(self, machine: Machine, *more: str) -> None:
+        members = dict.fromkeys([*self.nodes, machine])
+        lines = [
+            f'ark.cluster {{ name = chaos, key-file = "{self.work}/cluster.key" }}',
+            f"ark.node {{ name = {machine.name}, state-dir = disk/state, run-dir = run }}",
+            "ark.nodes = [",
+            *(f'  {{ name = {node.name}, address = "{node.address}:7400", paths = ["{node.address}:7401"] }}' for node in members),
+            "]",
+            *([f'ark.store = "{self.work}/store"', "ark.timing.profile = store"] if len(self.nodes) == 2 else []),
+            *more,
+        ]
+        (machine.home / "ark.conf").write_text("\n".join(lines) + "\n")
+
+    def start(self) -> None:
+        for node in self.nodes:
+            node.power_on()
+        self.await_members()
+        order = [f"{node.name}:{priority}" for priority, node in enumerate(self.nodes, 1)]
+        backwards = [f"{node.name}:{priority}" for priority, node in enumerate(reversed(self.nodes), 1)]
+        writer = "--kit writer --policy check-interval=2s --policy check-timeout=3s --policy restore-timeout=10s --policy recover-timeout=10s"
+        for command in (
+            f"resource create vip --kit ec2-routetable --extend {','.join(order)} vip={VIP} tables={','.join(self.aws.tables())} create-missing=true",
+            f"resource create web {writer} --extend {','.join(order)}",
+            f"resource create db {writer} --extend {','.join(backwards)} --policy switchback=automatic",
+            "resource depend web vip",
+            "restore web",
+            "restore db",
+        ):
+            self.insist(command)
+
+    def note(self, text: str) -> str:
+        """Adds a line to the timeline, and returns its time as the logs write it."""
+        now = f"{datetime.now(UTC):%FT%T.%f}"[:-3] + "Z"
+        with (self.work / "timeline.log").open("a") as timeline:
+            timeline.write(f"{now} {text}\n")
+        return now
+
+    def ask(self, node: Machine, command: str) -> subprocess.CompletedProcess[str]:
+        """Runs an `ark` command on a node. Exit code 124: no answer within half a minute."""
+        words = ["nice", "-n", "15", "timeout", "30", str(self.builds[-1] / "ark"), "--socket", str(node.socket), *command.split()]
+        return subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+
+    def order(self, node: Machine, command: str) -> bool:
+        """Whether the command succeeded. Any answer is acceptable while something is broken."""
+        result = self.ask(node, command)
+        answer = " ".join((result.stderr or result.stdout).split())
+        self.note(f"{node.name}$ ark {command} -> {result.returncode} {answer[:400]}")
+        return result.returncode == 0
+
+    def insist(self, command: str) -> None:
+        await_condition(f"a node to accept: ark {command}", lambda: any(self.order(node, command) for node in self.nodes), PATIENCE)
+
+    def view(self, node: Machine, command: str) -> dict[str, Any]:
+        """Empty if the node does not answer."""
+        printed = self.ask(node, f"{command} -o json").stdout
+        return dict(json.loads(printed)) if printed.strip() else {}
+
+    def members(self, node: Machine) -> dict[str, str]:
+        return {row["node"]: row["state"] for row in self.view(node, "node list").get("nodes", [])}
+
+    def await_members(self) -> None:
+        expected = {node.name: "online" for node in self.nodes}
+        await_condition("every node to show all nodes online", lambda: all(self.members(node) == expected for node in self.nodes), PATIENCE)
+
+    def journal(self) -> list[Write]:
+        return [Write.parse(line) for line in (self.work / "journal").read_text().split("\n")[:-1]]
+
+    def last_writes(self) -> dict[str, Write]:
+        """Of each service that is in the last lines of the journal."""
+        with (self.work / "journal").open("rb") as journal:
+            journal.seek(max(0, journal.seek(0, os.SEEK_END) - 8192))
+            return {write.tag: write for write in map(Write.parse, journal.read().decode().split("\n")[1:-1])}
+
+    def serving(self) -> dict[str, str]:
+        return {tag: write.node for tag, write in self.last_writes().items() if time.monotonic() - write.at < 1}
+
+
+@contextmanager
+def running_cluster(work: Path, builds: list[Path], size: int, seed: int) -> Iterator[Cluster]:
+    with ExitStack() as cleanup:
+        switch = Switch(seed)
+        switch.plug("aws", AWS_ADDRESS)
+        run("ip", "link", "set", "lo", "up")
+        run("ip", "address", "add", f"{AWS_ADDRESS}/24", "dev", "aws")
+        run("ip", "link", "set", "aws", "up")
+        switch.connect(AWS_ADDRESS)
+        aws = SimulatedAws(builds[-1], AWS_ADDRESS, seed, work / "aws-sim.log")
+        cleanup.callback(aws.close)
+        group = own_control_group()
+        group.mkdir()
+        cleanup.callback(group.rmdir)
+        cluster = Cluster(work, builds, size, switch, aws, group)
+        for machine in (*cluster.nodes, cluster.spare):
+            cleanup.callback(machine.close)
+        yield cluster

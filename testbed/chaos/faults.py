@@ -1,0 +1,369 @@
+"""The repertoire. Each fault lasts while its context is open, and undoes what it broke when that closes."""
+
+import errno
+import os
+import random
+import secrets
+import shutil
+import signal
+import threading
+import time
+import zipfile
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from dataclasses import dataclass
+
+from cluster import AWS_ADDRESS, PATIENCE, SERVICES, Cluster
+from machine import Machine
+from network import Impairment
+from system import await_condition, run
+from watcher import Pause
+
+Steps = Iterator[None]
+Definition = Callable[[Cluster, Machine, random.Random], Steps]
+
+
+@dataclass(frozen=True)
+class Fault:
+    name: str
+    inject: Callable[[Cluster, Machine, random.Random], AbstractContextManager[None]]
+    alone: bool
+    sizes: tuple[int, ...]
+
+
+REPERTOIRE: dict[str, Fault] = {}
+
+
+def fault(*, alone: bool = False, sizes: tuple[int, ...] = (2, 3)) -> Callable[[Definition], Definition]:
+    """`alone`: it begins and ends with all nodes online, since a second fault would be more than the cluster promises to survive."""
+
+    def register(definition: Definition) -> Definition:
+        name = definition.__name__.replace("_", "-")
+        REPERTOIRE[name] = Fault(name, contextmanager(definition), alone, sizes)
+        return definition
+
+    return register
+
+
+def peers(cluster: Cluster, victim: Machine) -> list[Machine]:
+    return [node for node in cluster.nodes if node is not victim]
+
+
+def addresses(*machines: Machine) -> frozenset[str]:
+    return frozenset(machine.address for machine in machines)
+
+
+def both_ways(one: frozenset[str], other: frozenset[str], loss: float = 1.0, jitter: float = 0.0, only_udp: bool = False) -> list[Impairment]:
+    return [Impairment(one, other, loss, jitter, only_udp), Impairment(other, one, loss, jitter, only_udp)]
+
+
+def move(cluster: Cluster, asked: Machine, service: str, dice: random.Random) -> None:
+    owner = cluster.serving().get(service)
+    target = dice.choice([node.name for node in cluster.nodes if node.name != owner])
+    cluster.order(asked, f"switchover {service} --to {target} --yes --no-wait")
+
+
+@contextmanager
+def off(*machines: Machine) -> Steps:
+    for machine in machines:
+        machine.power_off()
+    yield
+    for machine in machines:
+        machine.power_on()
+
+
+# Processes and machines
+
+
+@fault()
+def power_loss(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with off(victim):
+        yield
+
+
+@fault(alone=True)
+def power_loss_everywhere(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with off(*cluster.nodes):
+        yield
+
+
+@fault()
+def kill_node(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with victim.node_stopped(signal.SIGKILL):
+        yield
+
+
+@fault()
+def kill_helper(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    victim.send(dice.choice(["guard", "kit-host"]), signal.SIGKILL)
+    yield
+
+
+@fault()
+def freeze_process(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    program = dice.choice(["node", "node", "kit-host"])
+    victim.send(program, signal.SIGSTOP)
+    yield
+    victim.send(program, signal.SIGCONT)
+
+
+@fault()
+def freeze_machine(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    start = time.monotonic()
+    with victim.frozen():
+        yield
+    cluster.pauses.append(Pause(victim.name, start, time.monotonic()))
+
+
+@fault()
+def clock_step(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    seconds = dice.choice([-1, 1]) * dice.choice([0.2, 2, 3600, 86400])
+    victim.step_clock(seconds)
+    yield
+    victim.step_clock(-seconds)
+
+
+# Network
+
+
+@fault()
+def partition(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    others = dice.sample(peers(cluster, victim), dice.randint(1, len(cluster.nodes) - 1))
+    with cluster.switch.impaired(*both_ways(addresses(victim), addresses(*others))):
+        yield
+
+
+@fault()
+def one_way_cut(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with cluster.switch.impaired(dice.choice(both_ways(addresses(victim), addresses(*peers(cluster, victim))))):
+        yield
+
+
+@fault()
+def heartbeats_blocked(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with cluster.switch.impaired(*both_ways(addresses(victim), addresses(*peers(cluster, victim)), only_udp=True)):
+        yield
+
+
+@fault()
+def delay_and_loss(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    loss, jitter = dice.choice([0, 0.05, 0.3]), dice.choice([0.05, 0.5, 3])
+    with cluster.switch.impaired(*both_ways(addresses(victim), addresses(*peers(cluster, victim)), loss, jitter)):
+        yield
+
+
+@fault()
+def another_key(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    key = victim.home / "another.key"
+    key.touch(0o600)
+    key.write_text(secrets.token_urlsafe(32))
+    with victim.node_stopped(signal.SIGTERM):
+        cluster.configure(victim, f'ark.cluster.key-file = "{key}"')
+    yield
+    with victim.node_stopped(signal.SIGTERM):
+        cluster.configure(victim)
+
+
+# Disks
+
+
+@fault()
+def full_disk(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with (victim.disk / "ballast").open("wb", buffering=0) as ballast:
+        try:
+            while True:
+                ballast.write(bytes(4096))
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+    yield
+    os.unlink(victim.disk / "ballast")
+
+
+@fault()
+def slow_disk(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """Writes stand still, again and again."""
+    stall, over = dice.choice([0.3, 2, 60]), threading.Event()
+
+    def stall_repeatedly() -> None:
+        while not over.wait(0.05):
+            run("fsfreeze", "--freeze", victim.disk)
+            over.wait(stall)
+            run("fsfreeze", "--unfreeze", victim.disk)
+
+    stalling = threading.Thread(target=stall_repeatedly)
+    stalling.start()
+    try:
+        yield
+    finally:
+        over.set()
+        stalling.join()
+
+
+@fault(alone=True)
+def lost_disk(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with off(victim):
+        victim.replace_disk()
+        yield
+
+
+@fault(alone=True)
+def old_disk(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    copy = victim.home / "copy.img"
+    with off(victim):
+        shutil.copy(victim.image, copy)
+    cluster.await_members()
+    yield
+    with off(victim):
+        copy.replace(victim.image)
+
+
+@fault(alone=True, sizes=(3,))
+def two_empty_disks(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """A majority starts without its disks, and must form no cluster of its own. Then the disks are found."""
+    others = peers(cluster, victim)
+    with off(*others):
+        for machine in others:
+            machine.image.replace(machine.home / "copy.img")
+            machine.replace_disk()
+    for machine in others:
+        await_condition(f"{machine.name} to start", machine.socket.exists, PATIENCE)
+    yield
+    with off(*others):
+        for machine in others:
+            (machine.home / "copy.img").replace(machine.image)
+
+
+@fault(sizes=(2,))
+def store_away(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    (cluster.work / "store").rename(cluster.work / "store.away")
+    yield
+    (cluster.work / "store.away").rename(cluster.work / "store")
+
+
+# AWS
+
+
+@fault()
+def aws_fails(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    effect = dice.choice(["throttle", "denied", "error-afterwards", "lost-reply", "refused", "hang", "latency", "late", "doubled"])
+    delay = {"millis": 5000} if effect in ("latency", "late", "doubled") else {}
+    with cluster.aws.faulty({"effect": effect, "probability": dice.choice([0.5, 1])} | delay):
+        move(cluster, victim, "web", dice)
+        yield
+
+
+@fault()
+def aws_unreachable(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with cluster.switch.impaired(*both_ways(addresses(victim), frozenset([AWS_ADDRESS]))):
+        yield
+
+
+@fault(alone=True)
+def route_deleted(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    await_condition("all routes to lead to one node", lambda: "no node" not in cluster.aws.vip_holders(), PATIENCE)
+    cluster.aws.delete_route(dice.choice(cluster.aws.tables()))
+    yield
+
+
+# Services and kits
+
+
+@fault()
+def kill_service(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    victim.send("service.pl", signal.SIGKILL)
+    yield
+
+
+@fault()
+def hang_service(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """It is never continued: the cluster has to replace it."""
+    victim.send("service.pl", signal.SIGSTOP)
+    yield
+
+
+@fault()
+def broken_kit(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with victim.marked(dice.choice(["check-hangs", "restore-hangs", "restore-fails"])):
+        cluster.order(victim, f"switchover {dice.choice(SERVICES)} --to {victim.name} --yes --no-wait")
+        yield
+
+
+@fault()
+def stray_files(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """Next to the kit, which must go on working: a name that is not ASCII, and scripts as Windows saves them."""
+    script = "// 受注\r\nexport function restore() {}\r\nexport function remove() {}\r\n"
+    files = {"メモ.txt": b"memo", "wide.js": script.encode("utf-16"), "legacy.js": script.encode("shift_jis")}
+    for name, content in files.items():
+        (victim.home / "scripts" / name).write_bytes(content)
+    yield
+    for name in files:
+        (victim.home / "scripts" / name).unlink()
+
+
+@fault()
+def jar_without_dependency(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    jar = victim.disk / "state" / "plugins" / "aaa-1.0.jar"
+    jar.parent.mkdir(parents=True, exist_ok=True)
+    with zipfile.ZipFile(jar, "w") as archive:
+        archive.writestr("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nPlugin-Id: aaa\nPlugin-Version: 1.0\nPlugin-Dependencies: base\n")
+    victim.send("kit-host", signal.SIGKILL)
+    yield
+    jar.unlink()
+
+
+# The operator
+
+
+@fault()
+def switchover(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    move(cluster, victim, dice.choice(SERVICES), dice)
+    yield
+
+
+@fault()
+def other_build(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """An upgrade, or the way back. With only one build it is a clean stop and start."""
+    with victim.node_stopped(signal.SIGTERM):
+        victim.install(dice.choice(cluster.builds))
+        yield
+
+
+@fault()
+def restart_in_maintenance(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    cluster.order(victim, f"node maintenance {victim.name} on")
+    with victim.node_stopped(signal.SIGTERM):
+        yield
+    cluster.insist(f"node maintenance {victim.name} off")
+
+
+@fault()
+def change_timing(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    cluster.order(victim, f"cluster set timing lease={dice.choice([4, 6])}s")
+    yield
+    cluster.insist(f"cluster set timing {'store' if len(cluster.nodes) == 2 else 'default'}")
+
+
+@fault()
+def other_timing_in_file(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with victim.node_stopped(signal.SIGTERM):
+        cluster.configure(victim, "ark.timing { lease = 6 s, fence = 2 s }")
+    yield
+    cluster.configure(victim)
+
+
+@fault(sizes=(3,))
+def add_and_remove_node(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    spare = cluster.spare
+
+    def is_removed() -> bool:
+        if cluster.order(dice.choice(cluster.nodes), f"node remove {spare.name} --yes"):
+            return True
+        return all(len(cluster.members(node)) == len(cluster.nodes) for node in cluster.nodes)
+
+    spare.power_on()
+    cluster.order(victim, f"node add {spare.name} {spare.address}")
+    yield
+    await_condition(f"{spare.name} to be removed", is_removed, PATIENCE)
+    spare.power_off()
+    spare.replace_disk()

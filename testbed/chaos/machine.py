@@ -1,0 +1,153 @@
+"""One machine: namespaces, a control group, a disk and a wall clock of its own, and a node that is restarted as systemd would."""
+
+import fcntl
+import os
+import shutil
+import signal
+import struct
+import subprocess
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from network import Switch
+from system import HERE, await_condition, faketime_library, run
+
+EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0x8004587D, 2  # linux/ext4.h
+PROGRAMS = {"node": "AgentMain", "kit-host": "KitHostMain", "guard": "GuardMain"}
+
+
+class Machine:
+    def __init__(self, name: str, address: str, work: Path, group: Path, switch: Switch, environment: dict[str, str]) -> None:
+        self.name, self.address = name, address
+        self.home = work / name
+        self.image = self.home / "disk.img"
+        self.socket = self.home / "run" / "admin.sock"
+        self._group, self._switch = group / name, switch
+        self._environment = environment
+        self._power: subprocess.Popen[bytes] | None = None
+        self._clock_offset = 0.0
+        (self.home / "disk").mkdir(parents=True)
+        self.step_clock(0)
+        self.replace_disk()
+
+    def close(self) -> None:
+        if self._power:
+            self.power_off()
+
+    @property
+    def disk(self) -> Path:
+        """The disk is mounted only in the machine's namespace, so that it goes away with the machine."""
+        assert self._power
+        return Path(f"/proc/{self._power.pid}/root{self.home}/disk")
+
+    def install(self, checkout: Path) -> None:
+        """The node runs this build from its next start."""
+        (self.home / "ark").unlink(missing_ok=True)
+        (self.home / "ark").symlink_to(checkout / "ark")
+
+    def replace_disk(self) -> None:
+        self.image.unlink(missing_ok=True)
+        run("mkfs.ext4", "-q", "-m", "0", "-b", "4096", self.image, "64M")
+
+    def power_on(self) -> None:
+        shutil.rmtree(self.home / "run", ignore_errors=True)
+        self._group.mkdir()
+        environment = self._environment | {
+            "PATH": os.environ["PATH"],  # and no locale, as under cron
+            "MACHINE_LD_PRELOAD": str(faketime_library()),
+            "FAKETIME_TIMESTAMP_FILE": str(self.home / "clock"),
+        }
+        with (self.home / "console.log").open("ab") as console:
+            self._power = subprocess.Popen(
+                [HERE / "boot", self._group, self.home, self.name],
+                env=environment,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=console,
+                start_new_session=True,
+            )
+        assert self._power.stdin and self._power.stdout
+        if not self._power.stdout.readline():
+            raise RuntimeError(f"{self.name} does not boot; see {self.home}/console.log")
+        self._switch.plug(self.name, self.address)
+        run("ip", "link", "set", self.name, "netns", str(self._power.pid))
+        self._ip("address", "add", f"{self.address}/24", "dev", self.name)
+        self._ip("link", "set", self.name, "up")
+        self._switch.connect(self.address)
+        self._power.stdin.close()
+
+    def power_off(self) -> None:
+        """Nothing more is sent, and what has not been flushed to the disk is lost."""
+        assert self._power and self._power.stdout
+        disk = os.open(self.disk, os.O_RDONLY)
+        (self._group / "cgroup.freeze").write_text("1")  # no process sees another one die
+        self._switch.unplug(self.address)
+        fcntl.ioctl(disk, EXT4_IOC_SHUTDOWN, struct.pack("I", EXT4_GOING_FLAGS_NOLOGFLUSH))
+        os.close(disk)
+        (self._group / "cgroup.kill").write_text("1")
+        self._power.wait()
+        self._power.stdout.close()
+        self._power = None
+        await_condition(f"the processes of {self.name} to end", lambda: "populated 0" in (self._group / "cgroup.events").read_text())
+        for directory, _, _ in os.walk(self._group, topdown=False):
+            os.rmdir(directory)
+        await_condition(f"the disk of {self.name} to be detached", lambda: not run("losetup", "--associated", self.image))
+
+    def _ip(self, *arguments: str) -> None:
+        assert self._power
+        run("nsenter", "--target", str(self._power.pid), "--net", "ip", *arguments)
+
+    def burn_cpu(self) -> None:
+        """Keeps all cores busy until the power is off, from inside the machine's control group, so that the load competes with its node."""
+        load = subprocess.Popen(["nice", "-n", "15", "sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec stress-ng -q --cpu 0', self._group], cwd=self.home)
+        threading.Thread(target=load.wait, daemon=True).start()
+
+    def step_clock(self, seconds: float) -> None:
+        self._clock_offset += seconds
+        (self.home / "clock.new").write_text(f"{self._clock_offset:+.3f}\n")
+        (self.home / "clock.new").replace(self.home / "clock")
+
+    def processes(self, program: str) -> list[int]:
+        """Those of `node`, `kit-host` or `guard`, or else those with this text in their command."""
+        found = []
+        for directory, _, _ in os.walk(self._group):
+            with suppress(FileNotFoundError, ProcessLookupError):  # a group or a process has just ended
+                for pid in Path(directory, "cgroup.procs").read_text().split():
+                    with suppress(FileNotFoundError, ProcessLookupError):
+                        if PROGRAMS.get(program, program).encode() in Path("/proc", pid, "cmdline").read_bytes():
+                            found.append(int(pid))
+        return found
+
+    def send(self, program: str, number: signal.Signals) -> None:
+        for pid in self.processes(program):
+            with suppress(ProcessLookupError):
+                os.kill(pid, number)
+
+    @contextmanager
+    def frozen(self) -> Iterator[None]:
+        (self._group / "cgroup.freeze").write_text("1")
+        try:
+            yield
+        finally:
+            (self._group / "cgroup.freeze").write_text("0")
+
+    @contextmanager
+    def marked(self, name: str) -> Iterator[None]:
+        """A file in the machine's directory, for `boot` and for the kit."""
+        (self.home / name).touch()
+        try:
+            yield
+        finally:
+            (self.home / name).unlink()
+
+    @contextmanager
+    def node_stopped(self, number: signal.Signals) -> Iterator[None]:
+        def is_gone() -> bool:
+            self.send("node", number)  # again: it may just have been starting
+            return not (self.home / "run" / "started").exists()
+
+        with self.marked("stay-down"):
+            await_condition(f"the node of {self.name} to end", is_gone, seconds=120)
+            yield

@@ -1,0 +1,71 @@
+"""Keeps a real cluster under one adverse condition, with the timing that it advises itself, and checks that nothing moves. See docs/chaos.md."""
+
+import argparse
+import os
+import shutil
+import sys
+import time
+from contextlib import ExitStack
+from pathlib import Path
+
+import evidence
+import watcher
+from cluster import SERVICES, Cluster, running_cluster
+from network import Impairment
+from system import CHECKOUT, await_condition, commit_of, isolate
+
+RELEASE = "releasing all resources"  # what a node logs when its lease lapses, whether it has services or not
+
+
+def adopt_advice(cluster: Cluster, minutes: float) -> str:
+    """Measures with a lease that carries every delay, then changes to the advised one."""
+    time.sleep(60 * minutes)
+    print(cluster.ask(cluster.nodes[0], "config timing --advise").stdout, flush=True)
+    advised = cluster.view(cluster.nodes[0], "config timing --advise")["advice"]["advised"]
+    timing = f"lease={advised['leaseMillis']}ms fence={advised['fenceMillis']}ms"
+    cluster.insist(f"cluster set timing {timing}")
+    return timing
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="testbed/chaos/steady", description=__doc__)
+    parser.add_argument("condition", choices=("cpu", "lossy"), help="cpu: stress-ng on all nodes; lossy: 5 %% loss and 0 to 200 ms for each packet")
+    parser.add_argument("--minutes", type=float, default=30, help="with the advised timing; default: 30")
+    parser.add_argument("--measure", type=float, default=5, metavar="MINUTES", help="before the advice; default: 5")
+    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
+    options = parser.parse_args()
+    commit = commit_of(options.ark)
+    isolate()
+    work = evidence.new_directory()
+    print(f"logs: {work}", flush=True)
+    with running_cluster(work, [options.ark.resolve()], size=3, seed=1) as cluster, ExitStack() as condition:
+        cluster.start()
+        cluster.insist("cluster set timing lease=10s")
+        if options.condition == "cpu":
+            for node in cluster.nodes:
+                node.burn_cpu()
+        else:
+            nodes = frozenset(node.address for node in cluster.nodes)
+            condition.enter_context(cluster.switch.impaired(Impairment(nodes, nodes, loss=0.05, jitter=0.2)))
+        timing = adopt_advice(cluster, options.measure)
+        await_condition("all services to run", lambda: cluster.serving().keys() == set(SERVICES))
+
+        began, begin = time.monotonic(), cluster.note("BEGIN with the advised timing")
+        time.sleep(60 * options.minutes)
+        end, load, serving = cluster.note("END"), os.getloadavg()[1], cluster.serving()
+        starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
+        print(cluster.ask(cluster.nodes[0], "config timing --advise").stdout)
+    lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and RELEASE in line]
+
+    passed = not starts and not lapses and serving.keys() == set(SERVICES)
+    figures = f"minutes={options.minutes:g} commit={commit} {timing} starts={len(starts)} releases={len(lapses)} load={load:.1f}"
+    print("PASS" if passed else "FAIL", options.condition, figures)
+    if not passed:
+        print(f"Timeline and logs: {work}/merged.log")
+        return 1
+    shutil.rmtree(work)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,54 @@
+import itertools
+import unittest
+
+from evidence import reported_bugs
+from schedule import episodes
+from watcher import Pause, Write, overlaps, starts, unexplained
+
+
+def journal(*lines):
+    return [Write.parse(line) for line in lines]
+
+
+class WatcherTest(unittest.TestCase):
+    def test_a_takeover_and_the_way_back_are_no_overlap(self):
+        self.assertEqual(overlaps(journal("1 web a 1 1", "2 web b 2 2", "3 web a 3 3")), [])
+
+    def test_a_write_after_the_successors_first_one_is_an_overlap(self):
+        writes = journal("1 web a 1 1", "2 web b 2 2", "3 web a 1 1", "4 web b 2 2")
+        self.assertEqual([(found.late, found.successor) for found in overlaps(writes)], [(writes[2], writes[1])])
+
+    def test_two_nodes_with_one_epoch_overlap(self):
+        self.assertEqual(len(overlaps(journal("1 web a 1 1", "2 web b 1 2"))), 1)
+
+    def test_services_are_counted_apart(self):
+        self.assertEqual(overlaps(journal("1 web a 1 1", "2 db b 2 2", "3 web a 1 1")), [])
+
+    def test_a_pause_explains_only_the_moment_after_it_on_its_own_machine(self):
+        found = overlaps(journal("1 web a 1 1", "5 web b 2 5", "10.1 web a 1 1", "10.2 web c 1 1", "10.3 web a 1 10.3", "11 web a 1 1"))
+        self.assertEqual([overlap.late.at for overlap in unexplained(found, [Pause("a", 2, 10)])], [10.2, 10.3, 11])
+
+    def test_a_restart_on_the_same_node_is_a_start(self):
+        self.assertEqual([write.at for write in starts(journal("1 web a 1 1", "2 web a 1 1", "3 web a 1 3"))], [1, 3])
+
+    def test_a_node_that_reports_a_bug_is_noticed(self):
+        lines = ["release took 3 ms", "the node's main loop failed; this is a bug, please report it"]
+        self.assertEqual(reported_bugs(lines), lines[1:])
+
+
+class ScheduleTest(unittest.TestCase):
+    ALONE = {"kill": False, "cut": False, "freeze": False, "wipe": True}
+
+    def first(self, seed, count):
+        return list(itertools.islice(episodes(seed, self.ALONE), count))
+
+    def test_the_seed_decides(self):
+        self.assertEqual(self.first(1, 20), self.first(1, 20))
+        self.assertNotEqual(self.first(1, 20), self.first(2, 20))
+
+    def test_every_fault_has_its_turn(self):
+        self.assertCountEqual([episode.strikes[0].fault for episode in self.first(3, 4)], self.ALONE)
+
+    def test_faults_overlap_except_those_that_must_be_alone(self):
+        together = {strike.fault for episode in self.first(4, 200) if len(episode.strikes) > 1 for strike in episode.strikes}
+        self.assertEqual(together, {"kill", "cut", "freeze"})

@@ -1,0 +1,65 @@
+"""Counts owners from the journal that the services write. It asks the cluster nothing."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+# How long a machine may act after a pause: a heartbeat and the fence budget, as "What remains" in docs/failure-model.md says.
+GRACE_AFTER_PAUSE = 0.75
+
+
+@dataclass(frozen=True)
+class Write:
+    at: float
+    tag: str
+    node: str
+    epoch: int
+    started: float
+
+    @staticmethod
+    def parse(line: str) -> "Write":
+        at, tag, node, epoch, started = line.split()
+        return Write(float(at), tag, node, int(epoch), float(started))
+
+
+@dataclass(frozen=True)
+class Pause:
+    """All processes of a machine stood still, its guard included."""
+
+    node: str
+    start: float
+    end: float
+
+    def explains(self, write: Write) -> bool:
+        return write.node == self.node and write.started < self.end and self.start - GRACE_AFTER_PAUSE <= write.at <= self.end + GRACE_AFTER_PAUSE
+
+
+@dataclass(frozen=True)
+class Overlap:
+    """`late` was written after `successor`, which another node wrote under a newer epoch, or under the same one."""
+
+    late: Write
+    successor: Write
+
+
+def overlaps(journal: Iterable[Write]) -> list[Overlap]:
+    newest: dict[str, Write] = {}
+    found = []
+    for write in journal:
+        owner = newest.setdefault(write.tag, write)
+        if write.epoch > owner.epoch:
+            newest[write.tag] = write
+        elif write.node != owner.node:
+            found.append(Overlap(write, owner))
+    return found
+
+
+def unexplained(found: Iterable[Overlap], pauses: Sequence[Pause]) -> list[Overlap]:
+    return [overlap for overlap in found if not any(pause.explains(overlap.late) for pause in pauses)]
+
+
+def starts(journal: Iterable[Write]) -> list[Write]:
+    """The first write of each process."""
+    first: dict[tuple[str, str, float], Write] = {}
+    for write in journal:
+        first.setdefault((write.tag, write.node, write.started), write)
+    return list(first.values())
