@@ -4,7 +4,6 @@ import argparse
 import csv
 import itertools
 import random
-import shutil
 import sys
 import threading
 import time
@@ -96,7 +95,7 @@ def await_recovery(cluster: Cluster) -> None:
     await_condition("all services to run where the routes lead and where every node shows them", agrees, PATIENCE)
 
 
-def torment(cluster: Cluster, options: argparse.Namespace, result: Result) -> None:
+def inject_and_check(cluster: Cluster, options: argparse.Namespace, result: Result) -> None:
     alone = {name: fault.alone for name, fault in REPERTOIRE.items() if options.nodes in fault.sizes and name in options.only}
     deadline, stop = time.monotonic() + 60 * options.minutes, threading.Event()
     with ThreadPoolExecutor() as thread:
@@ -153,7 +152,7 @@ def main() -> int:
     with running_cluster(work, builds, options.nodes, options.seed) as cluster:
         try:
             cluster.start()
-            torment(cluster, options, result)
+            inject_and_check(cluster, options, result)
         except TimeoutError as timeout:
             result.failures.append(str(timeout))
         for node in cluster.nodes:
@@ -169,11 +168,7 @@ def main() -> int:
                 table.writeheader()
             table.writerow(row)
     print(row["verdict"], *(f"{name}={value}" for name, value in row.items() if name != "verdict" and value != ""))
-    if result.failures:
-        print(f"Timeline and logs: {work}/merged.log")
-        return 1
-    shutil.rmtree(work)
-    return 0
+    return evidence.finish(work, passed=not result.failures)
 
 
 if __name__ == "__main__":

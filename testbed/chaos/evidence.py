@@ -1,6 +1,7 @@
 """What a run leaves behind: its directory, and one log of all machines in the true order."""
 
 import re
+import shutil
 import tempfile
 from pathlib import Path
 
@@ -9,6 +10,15 @@ BUG = re.compile(r"(is a|because of a|as a) bug")
 
 def new_directory() -> Path:
     return Path(tempfile.mkdtemp(prefix="ark-chaos-"))
+
+
+def finish(work: Path, *, passed: bool) -> int:
+    """Keeps the directory of a failed run only, and returns the exit code."""
+    if not passed:
+        print(f"Timeline and logs: {work}/merged.log")
+        return 1
+    shutil.rmtree(work)
+    return 0
 
 
 def merge_logs(work: Path) -> list[str]:

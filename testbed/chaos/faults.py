@@ -25,7 +25,6 @@ Definition = Callable[[Cluster, Machine, random.Random], Steps]
 
 @dataclass(frozen=True)
 class Fault:
-    name: str
     inject: Callable[[Cluster, Machine, random.Random], AbstractContextManager[None]]
     alone: bool
     sizes: tuple[int, ...]
@@ -39,7 +38,7 @@ def fault(*, alone: bool = False, sizes: tuple[int, ...] = (2, 3)) -> Callable[[
 
     def register(definition: Definition) -> Definition:
         name = definition.__name__.replace("_", "-")
-        REPERTOIRE[name] = Fault(name, contextmanager(definition), alone, sizes)
+        REPERTOIRE[name] = Fault(contextmanager(definition), alone, sizes)
         return definition
 
     return register

@@ -2,7 +2,6 @@
 
 import argparse
 import os
-import shutil
 import sys
 import time
 from contextlib import ExitStack
@@ -60,11 +59,7 @@ def main() -> int:
     passed = not starts and not lapses and serving.keys() == set(SERVICES)
     figures = f"minutes={options.minutes:g} commit={commit} {timing} starts={len(starts)} releases={len(lapses)} load={load:.1f}"
     print("PASS" if passed else "FAIL", options.condition, figures)
-    if not passed:
-        print(f"Timeline and logs: {work}/merged.log")
-        return 1
-    shutil.rmtree(work)
-    return 0
+    return evidence.finish(work, passed=passed)
 
 
 if __name__ == "__main__":

@@ -33,7 +33,7 @@ def await_condition(what: str, condition: Callable[[], object], seconds: float =
 def commit_of(checkout: Path) -> str:
     """Builds the checkout, too, if that is due: in the namespace there is no Maven repository."""
     if not (checkout / "ark").is_file():
-        sys.exit(f"{checkout} is no checkout of this project: it has no program 'ark'")
+        sys.exit(f"{checkout} is not a checkout of this project: it has no program 'ark'. Next: name the top directory of a clone")
     subprocess.run([checkout / "ark", "version"], stdout=subprocess.DEVNULL, check=True)
     return run("git", "-C", checkout, "describe", "--always", "--dirty", "--abbrev=8").strip()
 
