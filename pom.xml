@@ -15,6 +15,7 @@
     <module>plugin-api</module>
     <module>aws-sim</module>
     <module>core</module>
+    <module>runtime/ratis-atomic-file</module>
     <module>runtime</module>
     <module>runtime/tests</module>
     <module>plugins/aws-support</module>
@@ -121,6 +122,7 @@
       <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>aws-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>ratis-atomic-file</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ec2-routetable</artifactId><version>${project.version}</version></dependency>

@@ -30,6 +30,7 @@
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>polyglot</artifactId></dependency>
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>js</artifactId><type>pom</type><scope>runtime</scope></dependency>
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><type>pom</type><scope>runtime</scope><optional>true</optional></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>ratis-atomic-file</artifactId></dependency><!-- before Ratis -->
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>

@@ -1,5 +1,6 @@
 package io.genericark.consensus;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.AtomicFileOutputStream;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ final class MachineAdapter extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private @Nullable Path snapshots;
     private @Nullable AppliedMark mark;
+    private @Nullable Closeable metadataWatch;
+    /** No snapshot is taken then: the next start needs the log to write the list of voters again. */
+    private volatile boolean metadataIsStale;
 
     /** Notifies the adapter's owner; may be called more than once. */
     interface Events {
@@ -57,8 +62,16 @@ final class MachineAdapter extends BaseStateMachine {
         super.initialize(server, group, raftStorage);
         snapshots = raftStorage.getStorageDir().getStateMachineDir().toPath();
         mark = AppliedMark.open(raftStorage.getStorageDir().getRoot().toPath());
+        metadataWatch = AtomicFileOutputStream.onFailure(
+                raftStorage.getStorageDir().getCurrentDir().toPath(), this::metadataFailed);
         storage.init(raftStorage);
         getLifeCycle().startAndTransition(this::installLatest, IOException.class);
+    }
+
+    /** Ratis would go on with a term or with voters that a restart forgets. */
+    private void metadataFailed(Path file, IOException cause) {
+        metadataIsStale = true;
+        events.ended(file.getFileName() + " could not be written", cause);
     }
 
     @Override
@@ -121,7 +134,7 @@ final class MachineAdapter extends BaseStateMachine {
     @Override
     public long takeSnapshot() throws IOException {
         TermIndex last = getLastAppliedTermIndex();
-        if (last == null || last.getIndex() < 0 || snapshots == null) {
+        if (last == null || last.getIndex() < 0 || snapshots == null || metadataIsStale) {
             return RaftLog.INVALID_LOG_INDEX;
         }
         Path file = SnapshotFiles.write(snapshots, last, machine.snapshot());
@@ -169,6 +182,9 @@ final class MachineAdapter extends BaseStateMachine {
     @Override
     public void close() throws IOException {
         events.ended("consensus has stopped its state machine", null);
+        if (metadataWatch != null) {
+            metadataWatch.close();
+        }
         if (mark != null) {
             mark.close();
         }

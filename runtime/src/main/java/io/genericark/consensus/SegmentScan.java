@@ -38,14 +38,14 @@ final class SegmentScan {
         record Corrupt(int offset, String what) implements Ending {}
     }
 
-    /** The indices of the whole entries, -1 when there is none, and what comes after them. */
-    record Found(long first, long last, Ending ending) {
+    /** The indices of the whole entries and the term of the last, all -1 when there is none; and what comes after them. */
+    record Found(long first, long last, long term, Ending ending) {
         long count() {
             return first < 0 ? 0 : last - first + 1;
         }
     }
 
-    private record Entry(long index, int end) {}
+    private record Entry(long index, long term, int end) {}
 
     private SegmentScan(byte[] bytes) {
         this.bytes = bytes;
@@ -63,24 +63,26 @@ final class SegmentScan {
     private Found scan() {
         if (used < HEADER.length) {
             boolean torn = Arrays.equals(bytes, 0, used, HEADER, 0, used);
-            return new Found(-1, -1, torn ? new Ending.Clean() : new Ending.Corrupt(0, "the header is wrong"));
+            return new Found(-1, -1, -1, torn ? new Ending.Clean() : new Ending.Corrupt(0, "the header is wrong"));
         }
         if (!Arrays.equals(bytes, 0, HEADER.length, HEADER, 0, HEADER.length)) {
-            return new Found(-1, -1, new Ending.Corrupt(0, "the header is wrong"));
+            return new Found(-1, -1, -1, new Ending.Corrupt(0, "the header is wrong"));
         }
         long first = -1;
         long last = -1;
+        long term = -1;
         int position = HEADER.length;
         while (position < used) {
             Entry entry = entryAt(position);
             if (entry == null || (first >= 0 && entry.index() != last + 1)) {
-                return new Found(first, last, broken(position, last));
+                return new Found(first, last, term, broken(position, last));
             }
             first = first < 0 ? entry.index() : first;
             last = entry.index();
+            term = entry.term();
             position = entry.end();
         }
-        return new Found(first, last, new Ending.Clean());
+        return new Found(first, last, term, new Ending.Clean());
     }
 
     private Ending broken(int position, long last) {
@@ -127,7 +129,7 @@ final class SegmentScan {
         }
         try {
             LogEntryProto entry = LogEntryProto.parseFrom(ByteBuffer.wrap(bytes, body, length[0]));
-            return new Entry(entry.getIndex(), checksum + CHECKSUM_BYTES);
+            return new Entry(entry.getIndex(), entry.getTerm(), checksum + CHECKSUM_BYTES);
         } catch (InvalidProtocolBufferException e) {
             return null;
         }

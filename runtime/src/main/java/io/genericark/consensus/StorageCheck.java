@@ -3,6 +3,7 @@ package io.genericark.consensus;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,13 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.AtomicFileOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a peer's files before Ratis opens them: repairs a torn last entry, the only damage that a crash can cause, and rejects everything
- * else with an explanation. What Ratis alone would do in each case is in docs/adr/0003-ratis-damage.md.
+ * Checks a peer's files before Ratis opens them: repairs what a crash or a full disk can leave, a torn last entry and a term behind the
+ * log's, and rejects everything else with an explanation. What Ratis alone would do in each case is in docs/adr/0003-ratis-damage.md.
  */
 final class StorageCheck {
     private static final Logger LOG = LoggerFactory.getLogger(StorageCheck.class);
@@ -36,6 +38,9 @@ final class StorageCheck {
     private final Path machine;
     /** The repair to make once everything else has passed. */
     private Mending cutOff = () -> {};
+
+    /** Of the newest entry in log and snapshot. */
+    private long lastTerm = -1;
 
     private interface Mending {
         void run() throws IOException;
@@ -59,10 +64,12 @@ final class StorageCheck {
         refuseOtherClusters();
         List<Segment> segments = segments();
         long snapshot = latestSnapshot();
-        if (Files.exists(current.resolve("raft-meta"))) {
-            checkVotes(current.resolve("raft-meta"));
+        Path votes = current.resolve("raft-meta");
+        long term = 0;
+        if (Files.exists(votes)) {
+            term = storedTerm(votes);
         } else if (snapshot >= 0 || !segments.isEmpty()) {
-            throw damaged(current.resolve("raft-meta"), "the file with this voter's votes is missing");
+            throw damaged(votes, "the file with this voter's votes is missing");
         }
         checkConfiguration(current.resolve("raft-meta.conf"));
         long last = checkLog(segments, snapshot);
@@ -72,6 +79,9 @@ final class StorageCheck {
             throw damaged(where, "the log ends at entry " + last + ", but this node had applied entry " + applied);
         }
         cutOff.run();
+        if (term < lastTerm) {
+            raiseTerm(votes, lastTerm);
+        }
     }
 
     private void refuseOtherClusters() throws IOException {
@@ -93,17 +103,29 @@ final class StorageCheck {
         }
     }
 
-    private void checkVotes(Path file) throws IOException {
+    private long storedTerm(Path file) throws IOException {
         Properties votes = new Properties();
         try {
             votes.load(new StringReader(Files.readString(file)));
-            if (number(votes.getProperty("term", "")) >= 0 && votes.containsKey("votedFor")) {
-                return;
+            long term = number(votes.getProperty("term", ""));
+            if (term >= 0 && votes.containsKey("votedFor")) {
+                return term;
             }
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("{} cannot be read", file, e);
         }
         throw damaged(file, "it does not hold this voter's term and vote (" + Files.size(file) + " bytes)");
+    }
+
+    /**
+     * A peer that fails to store a new term may accept entries of that term before it has stopped. With the old term, it would let a deposed
+     * leader overwrite them. It has no vote in the new term: a vote is given only after it is stored.
+     */
+    private static void raiseTerm(Path file, long term) throws IOException {
+        LOG.warn("{} is older than the log; raising its term to {}. Nothing is lost.", file, term);
+        try (var out = new AtomicFileOutputStream(file.toFile())) {
+            out.write(("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private void checkConfiguration(Path file) throws IOException {
@@ -127,6 +149,7 @@ final class StorageCheck {
             Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(name(file));
             if (name.matches() && number(name.group(2)) > latest) {
                 latest = number(name.group(2));
+                lastTerm = number(name.group(1));
                 newest = file;
             }
         }
@@ -162,6 +185,7 @@ final class StorageCheck {
             throw damaged(segment.file(), "its first entry is " + found.first() + ", not what its name says");
         }
         long last = found.count() > 0 ? found.last() : segment.start() - 1;
+        lastTerm = Math.max(lastTerm, found.term());
         boolean open = segment.end() < 0;
         switch (found.ending()) {
             case SegmentScan.Ending.Corrupt corrupt ->

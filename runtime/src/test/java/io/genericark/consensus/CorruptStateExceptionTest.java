@@ -174,6 +174,19 @@ class CorruptStateExceptionTest {
     }
 
     @Test
+    void aTermBehindTheLogIsRaisedSoThatNoDeposedLeaderIsFollowed() throws Exception {
+        try (Trio trio = copyOf(withLog)) {
+            Path votes = trio.files(VICTIM).resolve("current/raft-meta");
+            long termOfLog = SegmentScan.scan(Files.readAllBytes(log(trio.files(VICTIM))))
+                    .term();
+            Files.writeString(votes, "term=0\nvotedFor=n1\n");
+
+            assertThat(trio.start(VICTIM).view().term()).isPositive().isEqualTo(termOfLog);
+            assertThat(Files.readAllLines(votes)).containsExactly("term=" + termOfLog, "votedFor=");
+        }
+    }
+
+    @Test
     void stateOfAnotherClusterIsNamed() throws Exception {
         try (Trio trio = copyOf(withLog)) {
             ConsensusSettings own = trio.settings(VICTIM);

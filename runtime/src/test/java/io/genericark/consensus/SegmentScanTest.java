@@ -60,7 +60,7 @@ class SegmentScanTest {
 
     @Test
     void aWholeSegmentIsCleanWithAndWithoutReservedRoom() {
-        assertThat(SegmentScan.scan(file)).isEqualTo(new Found(FIRST, FIRST + ENTRIES - 1, new Ending.Clean()));
+        assertThat(SegmentScan.scan(file)).isEqualTo(new Found(FIRST, FIRST + ENTRIES - 1, 3, new Ending.Clean()));
         assertThat(SegmentScan.scan(Arrays.copyOf(file, ends.getLast())).count())
                 .isEqualTo(ENTRIES);
     }

@@ -1,0 +1,84 @@
+package org.apache.ratis.util;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Collects the new content of a small file, and replaces the file when it is closed: completely and durably, or not at all.
+ *
+ * <p>Takes the place of the class of this name in Ratis 3.3.0, which renames its temporary file over the old one even after a write has
+ * failed. Ratis uses it for term and vote, for the list of voters, and for the checksums of snapshots.
+ */
+@NullMarked
+public final class AtomicFileOutputStream extends ByteArrayOutputStream {
+    private static final Map<Path, BiConsumer<Path, IOException>> LISTENERS = new ConcurrentHashMap<>();
+
+    private final Path file;
+    private boolean closed;
+
+    public AtomicFileOutputStream(File file) {
+        this.file = file.toPath().toAbsolutePath();
+    }
+
+    /** Ratis deletes this file at its start. */
+    public static File getTemporaryFile(File file) {
+        return new File(file + ".tmp");
+    }
+
+    /**
+     * Reports each file of this directory that cannot be replaced, on the writer's thread and before the writer gets the exception, until
+     * the result is closed. Ratis has no such method, so a wrong order of the class path fails here.
+     */
+    public static Closeable onFailure(Path directory, BiConsumer<Path, IOException> listener) {
+        Path key = directory.toAbsolutePath();
+        LISTENERS.put(key, listener);
+        return () -> LISTENERS.remove(key, listener);
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        Path directory = file.resolveSibling("");
+        try {
+            replace();
+            try (FileChannel entries = FileChannel.open(directory, READ)) {
+                entries.force(true);
+            }
+        } catch (IOException e) {
+            var listener = LISTENERS.get(directory);
+            if (listener != null) {
+                listener.accept(file, e);
+            }
+            throw e;
+        }
+    }
+
+    private void replace() throws IOException {
+        Path temporary = getTemporaryFile(file.toFile()).toPath();
+        try (Closeable _ = () -> Files.deleteIfExists(temporary);
+                FileChannel channel = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            writeTo(Channels.newOutputStream(channel));
+            channel.force(true);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+}
