@@ -13,13 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A client of one node. Blocks; for one thread at a time, but any thread may call {@link #close}. */
 public final class AdminClient implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AdminClient.class);
-
     private final SocketChannel channel;
     private final BufferedReader in;
     private final Writer out;
@@ -78,7 +75,9 @@ public final class AdminClient implements AutoCloseable {
         } catch (ClosedChannelException closedHere) {
             throw closedHere;
         } catch (IOException closedThere) {
-            LOG.debug("the node did not accept the request and may have replied why: {}", closedThere.toString());
+            // no static logger: starting Logback would add a tenth to the time of every command
+            LoggerFactory.getLogger(AdminClient.class)
+                    .debug("the node did not accept the request and may have replied why: {}", closedThere.toString());
         }
     }
 

@@ -31,9 +31,9 @@ public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath
             "-XX:TieredStopAtLevel=1",
             "-XX:+ExitOnOutOfMemoryError",
             "-Xmx384m",
+            "-XX:MaxNewSize=24m", // garbage makes the whole young generation resident; default: a third of the heap
             "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:ArchiveRelocationMode=0", // relocating the class-data archive would copy all of it, unused languages
-            // included
+            "-XX:ArchiveRelocationMode=0", // relocating would copy the whole class-data archive
             "-Dhttp.maxConnections=64", // idle connections kept per endpoint; default: 5
             "-Xlog:disable", // the JVM's own warnings would go to standard output, which is the protocol
             "-Xlog:all=error:stderr",

@@ -50,6 +50,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -571,9 +572,14 @@ public final class ArkNode implements AutoCloseable {
     }
 
     private final class FromConsensus implements ConsensusListener {
+        private final AtomicReference<@Nullable PeerId> logged = new AtomicReference<>();
+
+        /** A follower whose leader is late finds the same one again and again. */
         @Override
         public void leaderChanged(PeerId leader) {
-            LOG.info("{} is the consensus leader", leader);
+            if (!leader.equals(logged.getAndSet(leader))) {
+                LOG.info("{} is the consensus leader", leader);
+            }
         }
 
         @Override

@@ -362,7 +362,7 @@ final class KitHosts implements FencingAttempts.Host {
         isReady = true;
         kits = ready;
         state = "running, " + ready.kits().size() + " kits";
-        ready.refused().forEach(r -> LOG.warn("kit refused: {}", r));
+        ready.refused().forEach(r -> LOG.warn("kit refused: {}: {}", r.file(), r.reason()));
         onKits.accept(ready);
     }
 

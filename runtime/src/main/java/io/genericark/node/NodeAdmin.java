@@ -260,6 +260,7 @@ final class NodeAdmin implements AdminService {
                 case SubmitException.NoQuorum none -> failed(Failure.NO_QUORUM, none.getMessage() + "");
                 case SubmitException.TooLong tooLong ->
                     failed(Failure.BAD_REQUEST, "the command is too long: " + tooLong.getMessage());
+                case SubmitException unknown -> failed(Failure.UNKNOWN, unknown.getMessage() + "");
                 case null, default -> failed(Failure.UNKNOWN, String.valueOf(e.getCause()));
             };
         } catch (InterruptedException e) {

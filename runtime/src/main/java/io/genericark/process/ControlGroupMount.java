@@ -13,6 +13,9 @@ final class ControlGroupMount {
 
     private static final String OF_A_NODE = "/ARK_GUARD=";
 
+    /** The lines of mountinfo for cgroup v2, as last read: every action needs them several times. */
+    private static volatile List<String> mounts = List.of();
+
     private ControlGroupMount() {}
 
     /**
@@ -52,13 +55,24 @@ final class ControlGroupMount {
 
     /** The directory of a group, as {@code /proc/PID/cgroup} names it. */
     static Optional<Path> directory(String group) {
+        return among(mounts, group).or(() -> among(readMounts(), group));
+    }
+
+    private static Optional<Path> among(List<String> lines, String group) {
+        return lines.stream()
+                .flatMap(line -> directory(line, group).stream())
+                .filter(Files::isDirectory)
+                .findFirst();
+    }
+
+    private static List<String> readMounts() {
         try {
-            return Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
-                    .flatMap(line -> directory(line, group).stream())
-                    .filter(Files::isDirectory)
-                    .findFirst();
+            mounts = Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
+                    .filter(line -> line.contains(" - cgroup2 "))
+                    .toList();
+            return mounts;
         } catch (IOException e) {
-            return Optional.empty();
+            return List.of();
         }
     }
 

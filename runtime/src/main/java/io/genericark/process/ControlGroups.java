@@ -50,11 +50,20 @@ public final class ControlGroups {
      * @return empty when this process may not make one
      */
     public static Optional<Path> make(List<Mark> marks) {
+        return directory(marks).filter(ControlGroups::isMade);
+    }
+
+    /** Whether the group of these marks, the outermost first, can be used and has no process in it or inside it. */
+    public static boolean isEmpty(List<Mark> marks) {
+        return directory(marks).filter(group -> processes(group).isEmpty()).isPresent();
+    }
+
+    private static Optional<Path> directory(List<Mark> marks) {
         Optional<Path> group = ControlGroupMount.home().filter(ControlGroups::mayMakeGroups);
         for (Mark mark : marks) {
             group = group.map(directory -> directory.resolve(mark.groupName()));
         }
-        return group.filter(ControlGroups::isMade);
+        return group;
     }
 
     private static boolean isMade(Path group) {
@@ -174,9 +183,14 @@ public final class ControlGroups {
                 wanted.stream().filter(name -> !name.equals(name(group))).toList();
         if (missing.isEmpty()) {
             found.add(group);
-        } else if (missing.stream().noneMatch(name -> name.startsWith(OUTERMOST))) { // else it is another node's
+        } else if (missing.stream().noneMatch(name -> variable(name).equals(variable(name(group))))) {
+            // else it is that of another node, resource or action
             inside(group).forEach(inner -> search(inner, missing, found));
         }
+    }
+
+    private static String variable(String groupName) {
+        return groupName.substring(0, groupName.indexOf('=') + 1);
     }
 
     private static String name(Path group) {

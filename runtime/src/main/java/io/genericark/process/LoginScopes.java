@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Moves processes back that a login has moved out of a node's control groups. {@code su -} and similar commands open a session; pam_systemd
@@ -46,12 +47,14 @@ public final class LoginScopes {
 
     /** Moves the processes of all new sessions that are ours back to the groups that they came from. */
     public void bringBack() {
-        for (Path user : users().map(ControlGroups::inside).orElse(List.of())) {
-            for (Path session : ControlGroups.inside(user)) {
-                if (String.valueOf(session.getFileName()).startsWith("session-")
-                        && foreign.getOrDefault(session, 0) < LOOKS) {
-                    bringBack(session);
-                }
+        List<Path> sessions = users().map(ControlGroups::inside).orElse(List.of()).stream()
+                .flatMap(user -> ControlGroups.inside(user).stream())
+                .filter(group -> String.valueOf(group.getFileName()).startsWith("session-"))
+                .toList();
+        foreign.keySet().retainAll(Set.copyOf(sessions));
+        for (Path session : sessions) {
+            if (foreign.getOrDefault(session, 0) < LOOKS) {
+                bringBack(session);
             }
         }
     }

@@ -31,6 +31,7 @@ final class MarkScan {
     private final List<Long> pids;
     private final List<ProcessMarks.Look> looks = new ArrayList<>(); // under this
     private boolean abandoned; // under this
+    private long patienceEnds = System.nanoTime() + PATIENCE_NANOS; // under this
     private Path thread = Path.of("/proc/self"); // under this; the reading thread
 
     private MarkScan(ProcessMarks processes, List<Long> pids) {
@@ -39,13 +40,22 @@ final class MarkScan {
     }
 
     static Result of(Collection<Mark> marks) {
-        return of(Path.of("/proc"), marks);
+        return of(marks, NewProcesses.ALL);
+    }
+
+    static Result of(Collection<Mark> marks, NewProcesses candidates) {
+        Path proc = Path.of("/proc");
+        return of(proc, marks, candidates.among(pids(proc)));
     }
 
     static Result of(Path proc, Collection<Mark> marks) {
+        return of(proc, marks, pids(proc));
+    }
+
+    private static Result of(Path proc, Collection<Mark> marks, List<Long> pids) {
         ProcessMarks processes = new ProcessMarks(proc, marks);
         Result result = new Result(new ArrayList<>(), new ArrayList<>());
-        List<Long> left = pids(proc);
+        List<Long> left = pids;
         while (!left.isEmpty()) {
             MarkScan scan = new MarkScan(processes, left);
             Thread.ofPlatform().name("scan-processes").daemon().start(scan::run);
@@ -110,6 +120,9 @@ final class MarkScan {
     private synchronized boolean add(ProcessMarks.Look look) {
         if (!abandoned) {
             looks.add(look);
+            patienceEnds = System.nanoTime() + PATIENCE_NANOS;
+        }
+        if (looks.size() == pids.size()) {
             notifyAll();
         }
         return !abandoned;
@@ -120,19 +133,13 @@ final class MarkScan {
      */
     private synchronized List<ProcessMarks.Look> await() {
         boolean interrupted = false;
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        int seen = 0;
         while (looks.size() < pids.size() && !abandoned) {
-            if (looks.size() > seen) {
-                seen = looks.size();
-                end = System.nanoTime() + PATIENCE_NANOS;
-            }
-            long wait = end - System.nanoTime();
+            long wait = patienceEnds - System.nanoTime();
             if (wait <= 0 && !isBlocked()) {
-                end = System.nanoTime() + PATIENCE_NANOS;
+                patienceEnds = System.nanoTime() + PATIENCE_NANOS;
             } else if (wait <= 0) {
                 abandoned = true;
-                looks.add(processes.blocked(pids.get(seen)));
+                looks.add(processes.blocked(pids.get(looks.size())));
             } else {
                 try {
                     TimeUnit.NANOSECONDS.timedWait(this, wait);

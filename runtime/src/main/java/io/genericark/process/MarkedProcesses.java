@@ -107,11 +107,16 @@ public final class MarkedProcesses {
      * @return what was ended and what is left
      */
     public static Killed killAll(Set<Mark> marks, Duration within) {
+        return killAll(marks, NewProcesses.ALL, within);
+    }
+
+    /** As {@link #killAll(Set, Duration)}, but outside the control group of the marks only the candidates are looked at. */
+    public static Killed killAll(Set<Mark> marks, NewProcesses candidates, Duration within) {
         long deadline = Boottime.nanos() + within.toNanos();
         Set<Long> signalled = new HashSet<>();
         while (true) {
             signalled.addAll(ControlGroups.kill(marks));
-            MarkScan.Result scan = MarkScan.of(marks);
+            MarkScan.Result scan = MarkScan.of(marks, candidates);
             scan.found().forEach(pid -> {
                 Signals.process(pid, Signals.Signal.KILL);
                 ExitPriority.raise(pid);

@@ -161,6 +161,14 @@ class LeftoversTest {
         assertThat(host.processesOf("web")).isEmpty();
     }
 
+    @Test
+    void norWhatHasLeftTheControlGroupOfTheCheck() throws IOException {
+        new ScriptFiles(directory)
+                .checking("probe", "echo 0 > " + mount() + "/cgroup.procs || exit 1; setsid sleep 600 &");
+        assertThat(host.run("probe", QUICK_CHECK, "web").outcome()).isEqualTo(Outcome.HEALTHY);
+        assertThat(host.processesOf("web")).isEmpty();
+    }
+
     /** Scripts print secrets, for instance with {@code set -x}. */
     @Test
     void theOutputOfScriptsIsPrivate() throws IOException {

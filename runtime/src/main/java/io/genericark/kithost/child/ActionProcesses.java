@@ -5,13 +5,16 @@ import io.genericark.api.KitException;
 import io.genericark.kithost.protocol.KitAction;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.NewProcesses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The processes of one action of a script. Each gets the action's {@code ARK_*} variables, and all that remain can be found and
@@ -99,23 +102,29 @@ public final class ActionProcesses {
      * @throws KitException thrown by the body
      */
     public <T> T during(Body<T> body) throws KitException {
-        boolean stays = false;
+        NewProcesses started = NewProcesses.fromNow();
+        boolean answered = false;
         try {
             T answer = body.perform(this);
-            stays = action.leavesProcesses();
+            answered = true;
             return answer;
         } finally {
-            if (!stays) {
-                endLeftovers();
+            if (used && answered && action.isLook()) {
+                endLeftoversOfCheck(started);
+            } else if (used && !(answered && action.leavesProcesses())) {
+                MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
             }
         }
     }
 
-    /** Kills all remaining processes of this action. */
-    private void endLeftovers() {
-        if (used) {
-            MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
-        }
+    /**
+     * Checks are frequent, so this looks neither at older processes nor at the groups of other resources. What it might miss still carries the
+     * mark of the node, and ends with the next release.
+     */
+    private void endLeftoversOfCheck(NewProcesses started) {
+        Set<Mark> marks = new HashSet<>(MarkedContext.onThisNode(run));
+        marks.add(new Mark("ARK_TAG", ctx.tag()));
+        MarkedProcesses.killAll(marks, started, END_WITHIN);
     }
 
     private Map<String, String> secretEnvironment(ExecRequest request) {

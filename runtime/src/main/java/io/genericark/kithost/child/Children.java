@@ -190,7 +190,7 @@ public final class Children {
             end(process);
             throw e;
         } finally {
-            logins.ifPresent(LoginWatch::end);
+            logins.ifPresent(watch -> watch.end(Containment.isEmpty(command)));
             groups.remove(process.pid());
             if (!command.secretEnvironment().isEmpty() || output.isTooLong()) {
                 output.forget();

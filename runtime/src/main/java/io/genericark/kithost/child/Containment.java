@@ -29,6 +29,15 @@ final class Containment {
      *     that the shell which enters the group would drop, such as {@code http.port}
      */
     static Optional<Path> of(Children.Command command) {
+        return marks(command).flatMap(ControlGroups::make);
+    }
+
+    /** Whether the child had a group, and no process is in it now. */
+    static boolean isEmpty(Children.Command command) {
+        return marks(command).filter(ControlGroups::isEmpty).isPresent();
+    }
+
+    private static Optional<List<Mark>> marks(Children.Command command) {
         Optional<Mark> node = MarkedContext.nodeMark();
         boolean survivesTheShell = Stream.of(command.environment(), command.secretEnvironment())
                 .map(Map::keySet)
@@ -44,6 +53,6 @@ final class Containment {
                 marks.add(new Mark(name, value));
             }
         }
-        return ControlGroups.make(marks);
+        return Optional.of(marks);
     }
 }

@@ -5,8 +5,8 @@ import io.genericark.process.LoginScopes;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Finds logins that moved processes out of their control group, while children run and shortly after. Costs nothing at other times,
- * or on a machine whose sessions have no groups. Thread-safe.
+ * Finds logins that moved processes out of their control group, while children run, and shortly after one has left processes
+ * behind. Costs nothing at other times, or on a machine whose sessions have no groups. Thread-safe.
  */
 final class LoginWatch {
 
@@ -17,6 +17,7 @@ final class LoginWatch {
     private int children; // under this
     private long endNanos; // under this
     private boolean watching; // under this
+    private boolean owesALook; // under this
 
     LoginWatch(LoginScopes scopes) {
         this.scopes = scopes;
@@ -31,10 +32,17 @@ final class LoginWatch {
         }
     }
 
-    /** Call after a child has ended. */
-    synchronized void end() {
+    /**
+     * Call after a child has ended.
+     *
+     * @param groupIsEmpty then nothing is left that could log in, and one more look finds what has logged in already
+     */
+    synchronized void end(boolean groupIsEmpty) {
         children--;
-        endNanos = Boottime.nanos() + AFTERWARDS_NANOS;
+        owesALook = true;
+        if (!groupIsEmpty) {
+            endNanos = Boottime.nanos() + AFTERWARDS_NANOS;
+        }
     }
 
     private void watch() {
@@ -45,7 +53,8 @@ final class LoginWatch {
     }
 
     private synchronized boolean goesOn() {
-        watching = children > 0 || Boottime.nanos() < endNanos;
+        watching = children > 0 || owesALook || Boottime.nanos() < endNanos;
+        owesALook = false;
         return watching;
     }
 }

@@ -15,7 +15,7 @@ final class Mischief {
             kill-service NODE  SIGKILL to the service alone
             start NODE         starts a killed node again
             freeze NODE        SIGSTOP to the node process; thaw: SIGCONT to all
-            partition NODE     cuts the node off from the others; heal: mends network and AWS
+            partition NODE     cuts the node off from the others; heal: repairs network and AWS
             deny ec2:ACTION    AWS refuses this action, such as ec2:ReplaceRoute
             throttle N%        AWS throttles that part of all calls
             region-down REGION its API refuses all calls; with --ui, its node and its network fail, too
