@@ -1,6 +1,7 @@
 """aws-sim, as the machines' only AWS."""
 
 import json
+import re
 import subprocess
 import urllib.parse
 import urllib.request
@@ -9,7 +10,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-REGION, VIP = "ap-northeast-1", "10.99.0.10"
+REGION, VIP, EIP_NAME = "ap-northeast-1", "10.99.0.10", "chaos"
 
 
 class SimulatedAws:
@@ -22,6 +23,8 @@ class SimulatedAws:
         self._endpoint: str = ready["endpoint"]
         self._vpc = ready["regions"][REGION]["main"]
         self._http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        self._nodes = {instance["instance"]: name for name, instance in self._vpc["instances"].items()}
+        self._eip = self._allocate_eip()
 
     def close(self) -> None:
         self._process.kill()
@@ -37,13 +40,30 @@ class SimulatedAws:
 
     def vip_holders(self) -> set[str]:
         """The nodes that get a packet for the VIP, from any subnet."""
-        names = {instance["instance"]: name for name, instance in self._vpc["instances"].items()}
         packets = (json.loads(self._ask("GET", f"/_sim/packet?region={REGION}&subnet={subnet}&to={VIP}")) for subnet in self._vpc["subnets"].values())
-        return {names.get(packet["instance"], "no node") for packet in packets}
+        return {self._nodes.get(packet["instance"], "no node") for packet in packets}
 
     def delete_route(self, table: str) -> None:
-        query = {"Action": "DeleteRoute", "Version": "2016-11-15", "RouteTableId": table, "DestinationCidrBlock": f"{VIP}/32"}
-        self._ask("POST", "/", urllib.parse.urlencode(query))
+        self._ec2("DeleteRoute", {"RouteTableId": table, "DestinationCidrBlock": f"{VIP}/32"})
+
+    def eip_holder(self) -> str:
+        described = self._ec2("DescribeAddresses", {"AllocationId.1": self._eip})
+        return next((name for instance, name in self._nodes.items() if instance in described), "no node")
+
+    @contextmanager
+    def second_eip(self) -> Iterator[None]:
+        """With the same name as the first."""
+        second = self._allocate_eip()
+        yield
+        self._ec2("ReleaseAddress", {"AllocationId": second})
+
+    def _allocate_eip(self) -> str:
+        tag = {"ResourceType": "elastic-ip", "Tag.1.Key": "Name", "Tag.1.Value": EIP_NAME}
+        answer = self._ec2("AllocateAddress", {f"TagSpecification.1.{key}": value for key, value in tag.items()})
+        return str(re.findall(r"eipalloc-\w+", answer)[0])
+
+    def _ec2(self, action: str, parameters: dict[str, str]) -> str:
+        return self._ask("POST", "/", urllib.parse.urlencode({"Action": action, "Version": "2016-11-15"} | parameters)).decode()
 
     @contextmanager
     def faulty(self, fault: dict[str, Any]) -> Iterator[None]:

@@ -86,13 +86,13 @@ def await_recovery(cluster: Cluster) -> None:
 
     def agrees() -> bool:
         serving = cluster.serving()
-        if serving.keys() != set(SERVICES) or cluster.aws.vip_holders() != {serving["web"]}:
+        if serving.keys() != set(SERVICES) or cluster.aws.vip_holders() | {cluster.aws.eip_holder()} != {serving["web"]}:
             return False
         shown = (cluster.view(node, "status").get("hierarchies", []) for node in cluster.nodes)
         return all({row["name"]: row["owner"] for row in rows if row["inService"]} == serving for rows in shown)
 
     cluster.await_members()
-    await_condition("all services to run where the routes lead and where every node shows them", agrees, PATIENCE)
+    await_condition("all services to run where routes and Elastic IP lead and where every node shows them", agrees, PATIENCE)
 
 
 def inject_and_check(cluster: Cluster, options: argparse.Namespace, result: Result) -> None:
@@ -149,7 +149,7 @@ def main() -> int:
     isolate()
     work = evidence.new_directory()
     print(f"seed {options.seed}; to watch: tail -F {work}/timeline.log", flush=True)
-    with running_cluster(work, builds, options.nodes, options.seed) as cluster:
+    with evidence.kept_on_error(work), running_cluster(work, builds, options.nodes, options.seed) as cluster:
         try:
             cluster.start()
             inject_and_check(cluster, options, result)

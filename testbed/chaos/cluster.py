@@ -3,6 +3,7 @@
 import json
 import os
 import secrets
+import shlex
 import shutil
 import subprocess
 import time
@@ -12,8 +13,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from aws import VIP, SimulatedAws
-from machine import Machine
+from aws import EIP_NAME, VIP, SimulatedAws
+from machine import LAN, Machine
 from network import Switch
 from system import HERE, await_condition, own_control_group, run
 from watcher import Pause, Write
@@ -38,8 +39,7 @@ class Cluster:
         (work / "cluster.key").write_text(secrets.token_urlsafe(32))
         for machine in (*self.nodes, self.spare):
             machine.install(builds[0])
-            (machine.home / "scripts").mkdir()
-            shutil.copytree(HERE / "kits" / "writer", machine.home / "scripts" / "writer")
+            shutil.copytree(HERE / "kits", machine.home / "scripts")
             shutil.copy(HERE / "service.pl", machine.home)
             self.configure(machine)
 
@@ -56,18 +56,25 @@ class Cluster:
         ]
         (machine.home / "ark.conf").write_text("\n".join(lines) + "\n")
 
-    def start(self) -> None:
+    def boot(self) -> None:
         for node in self.nodes:
             node.power_on()
         self.await_members()
+
+    def start(self) -> None:
+        self.boot()
         order = [f"{node.name}:{priority}" for priority, node in enumerate(self.nodes, 1)]
         backwards = [f"{node.name}:{priority}" for priority, node in enumerate(reversed(self.nodes), 1)]
-        writer = "--kit writer --policy check-interval=2s --policy check-timeout=3s --policy restore-timeout=10s --policy recover-timeout=10s"
+        policies = "--policy check-interval=2s --policy check-timeout=3s --policy restore-timeout=10s --policy recover-timeout=10s"
         for command in (
             f"resource create vip --kit ec2-routetable --extend {','.join(order)} vip={VIP} tables={','.join(self.aws.tables())} create-missing=true",
-            f"resource create web {writer} --extend {','.join(order)}",
-            f"resource create db {writer} --extend {','.join(backwards)} --policy switchback=automatic",
+            f"resource create eip --kit elastic-ip --extend {','.join(order)} eip=tag:Name={EIP_NAME}",
+            f"resource create address --kit ip-address --extend {','.join(backwards)} --policy switchback=automatic ip={LAN}.100",
+            f"resource create web --kit writer {policies} --extend {','.join(order)}",
+            f"resource create db --kit daemon {policies} --extend {','.join(backwards)} --policy switchback=automatic",
             "resource depend web vip",
+            "resource depend web eip",
+            "resource depend db address",
             "restore web",
             "restore db",
         ):
@@ -82,7 +89,7 @@ class Cluster:
 
     def ask(self, node: Machine, command: str) -> subprocess.CompletedProcess[str]:
         """Runs an `ark` command on a node. Exit code 124: no answer within half a minute."""
-        words = ["nice", "-n", "15", "timeout", "30", str(self.builds[-1] / "ark"), "--socket", str(node.socket), *command.split()]
+        words = ["nice", "-n", "15", "timeout", "30", str(self.builds[-1] / "ark"), "--socket", str(node.socket), *shlex.split(command)]
         return subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
 
     def order(self, node: Machine, command: str) -> bool:
@@ -94,6 +101,10 @@ class Cluster:
 
     def insist(self, command: str) -> None:
         await_condition(f"a node to accept: ark {command}", lambda: any(self.order(node, command) for node in self.nodes), PATIENCE)
+
+    def run_file(self, node: Machine, commands: list[str]) -> None:
+        (self.work / "commands").write_text("\n".join(commands) + "\n")
+        run("env", f"ARK_SOCKET={node.socket}", self.builds[-1] / "ark", "-f", self.work / "commands")
 
     def view(self, node: Machine, command: str) -> dict[str, Any]:
         """Empty if the node does not answer."""
@@ -113,7 +124,7 @@ class Cluster:
     def last_writes(self) -> dict[str, Write]:
         """Of each service that is in the last lines of the journal."""
         with (self.work / "journal").open("rb") as journal:
-            journal.seek(max(0, journal.seek(0, os.SEEK_END) - 8192))
+            journal.seek(max(0, journal.seek(0, os.SEEK_END) - 65536))
             return {write.tag: write for write in map(Write.parse, journal.read().decode().split("\n")[1:-1])}
 
     def serving(self) -> dict[str, str]:

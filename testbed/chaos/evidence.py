@@ -3,6 +3,8 @@
 import re
 import shutil
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 BUG = re.compile(r"(is a|because of a|as a) bug")
@@ -10,6 +12,16 @@ BUG = re.compile(r"(is a|because of a|as a) bug")
 
 def new_directory() -> Path:
     return Path(tempfile.mkdtemp(prefix="ark-chaos-"))
+
+
+@contextmanager
+def kept_on_error(work: Path) -> Iterator[None]:
+    try:
+        yield
+    except Exception:
+        merge_logs(work)
+        finish(work, passed=False)
+        raise
 
 
 def finish(work: Path, *, passed: bool) -> int:

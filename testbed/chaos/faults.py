@@ -163,6 +163,23 @@ def another_key(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps
         cluster.configure(victim)
 
 
+@fault()
+def own_name_on_loopback(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    file = victim.home / "ark.conf"
+    with victim.node_stopped(signal.SIGTERM):
+        file.write_text(file.read_text().replace(f"{victim.address}:7400", "localhost:7400"))
+    yield
+    with victim.node_stopped(signal.SIGTERM):
+        cluster.configure(victim)
+
+
+@fault()
+def second_interface(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    victim.add_interface("lan1")
+    yield
+    victim.delete_interface("lan1")
+
+
 # Disks
 
 
@@ -265,6 +282,12 @@ def route_deleted(cluster: Cluster, victim: Machine, dice: random.Random) -> Ste
     yield
 
 
+@fault(alone=True)
+def second_eip(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    with cluster.aws.second_eip():
+        yield
+
+
 # Services and kits
 
 
@@ -285,6 +308,13 @@ def hang_service(cluster: Cluster, victim: Machine, dice: random.Random) -> Step
 def broken_kit(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     with victim.marked(dice.choice(["check-hangs", "restore-hangs", "restore-fails"])):
         cluster.order(victim, f"switchover {dice.choice(SERVICES)} --to {victim.name} --yes --no-wait")
+        yield
+
+
+@fault()
+def slow_release(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """The release step of `db` takes longer than the fence budget, but no longer than its kit declares."""
+    with victim.marked("release-is-slow"), REPERTOIRE[dice.choice(["kill-node", "partition"])].inject(cluster, victim, dice):
         yield
 
 
@@ -317,6 +347,14 @@ def jar_without_dependency(cluster: Cluster, victim: Machine, dice: random.Rando
 @fault()
 def switchover(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     move(cluster, victim, dice.choice(SERVICES), dice)
+    yield
+
+
+@fault()
+def tag_with_blank(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    tag = dice.choice(["my web", "受注\u3000二"])
+    if cluster.order(victim, f"resource create '{tag}' --kit writer"):
+        raise RuntimeError(f"the tag '{tag}' was accepted")
     yield
 
 

@@ -15,6 +15,7 @@ from network import Switch
 from system import HERE, await_condition, faketime_library, run
 
 EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0x8004587D, 2  # linux/ext4.h
+LAN = "10.78.0"
 PROGRAMS = {"node": "AgentMain", "kit-host": "KitHostMain", "guard": "GuardMain"}
 
 
@@ -56,6 +57,7 @@ class Machine:
         self._group.mkdir()
         environment = self._environment | {
             "PATH": os.environ["PATH"],  # and no locale, as under cron
+            "MACHINE_GROUP": str(self._group),
             "MACHINE_LD_PRELOAD": str(faketime_library()),
             "FAKETIME_TIMESTAMP_FILE": str(self.home / "clock"),
         }
@@ -75,6 +77,7 @@ class Machine:
         run("ip", "link", "set", self.name, "netns", str(self._power.pid))
         self._ip("address", "add", f"{self.address}/24", "dev", self.name)
         self._ip("link", "set", self.name, "up")
+        self.add_interface("lan0")
         self._switch.connect(self.address)
         self._power.stdin.close()
 
@@ -94,6 +97,15 @@ class Machine:
         for directory, _, _ in os.walk(self._group, topdown=False):
             os.rmdir(directory)
         await_condition(f"the disk of {self.name} to be detached", lambda: not run("losetup", "--associated", self.image))
+
+    def add_interface(self, name: str) -> None:
+        """`lan0` to `lan9` are all in one subnet, and lead nowhere."""
+        self._ip("link", "add", name, "up", "type", "veth", "peer", "name", f"{name}-peer")
+        self._ip("link", "set", f"{name}-peer", "up")
+        self._ip("address", "add", f"{LAN}.{1 + int(name[-1])}/24", "dev", name)
+
+    def delete_interface(self, name: str) -> None:
+        self._ip("link", "delete", name)
 
     def _ip(self, *arguments: str) -> None:
         assert self._power

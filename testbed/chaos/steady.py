@@ -37,7 +37,7 @@ def main() -> int:
     isolate()
     work = evidence.new_directory()
     print(f"logs: {work}", flush=True)
-    with running_cluster(work, [options.ark.resolve()], size=3, seed=1) as cluster, ExitStack() as condition:
+    with evidence.kept_on_error(work), running_cluster(work, [options.ark.resolve()], size=3, seed=1) as cluster, ExitStack() as condition:
         cluster.start()
         cluster.insist("cluster set timing lease=10s")
         if options.condition == "cpu":
@@ -52,6 +52,8 @@ def main() -> int:
         began, begin = time.monotonic(), cluster.note("BEGIN with the advised timing")
         time.sleep(60 * options.minutes)
         end, load, serving = cluster.note("END"), os.getloadavg()[1], cluster.serving()
+        if options.condition == "cpu" and not all(node.processes("stress-ng") for node in cluster.nodes):
+            raise RuntimeError("stress-ng has ended early, so the run shows nothing")
         starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
         print(cluster.ask(cluster.nodes[0], "config timing --advise").stdout)
     lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and RELEASE in line]

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-# How long a machine may act after a pause: a heartbeat and the fence budget, as "What remains" in docs/failure-model.md says.
-GRACE_AFTER_PAUSE = 0.75
+# How long a machine may act after a pause: a heartbeat and the release time, as "What remains" in docs/failure-model.md says.
+GRACE_AFTER_PAUSE = {"web": 0.25 + 0.5, "db": 0.25 + 3}
 
 
 @dataclass(frozen=True)
@@ -30,7 +30,9 @@ class Pause:
     end: float
 
     def explains(self, write: Write) -> bool:
-        return write.node == self.node and write.started < self.end and self.start - GRACE_AFTER_PAUSE <= write.at <= self.end + GRACE_AFTER_PAUSE
+        """A service that reads the clock just before the pause appends that line after it."""
+        grace = GRACE_AFTER_PAUSE[write.tag]
+        return write.node == self.node and write.started < self.end and self.start - grace <= write.at <= self.end + grace
 
 
 @dataclass(frozen=True)

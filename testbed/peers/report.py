@@ -10,20 +10,26 @@ from collections.abc import Iterator
 
 SYSTEMS = ("ark", "pacemaker")
 IDLE_SECONDS = 60  # set by the harness
+MEMORY_FIELDS = {"rss": 2, "pss": 4}
 
 # What is shown, the test of the harness, and its column.
 FIGURES = (
     ("machine dies: outage, ms", "crash", "outage_ms"),
     ("machine dies: two holders, ms", "crash", "holders"),
+    ("machine dies, fast timing: outage, ms", "fast", "outage_ms"),
+    ("machine dies, fast timing: two holders, ms", "fast", "holders"),
     ("node process dies: outage, ms", "nodekill", "outage_ms"),
     ("node process dies: two holders, ms", "nodekill", "holders"),
     ("partition: until the new owner answers, ms", "partition", "take_ms"),
     ("partition: two holders, ms", "partition", "holders"),
     ("partition: late answers of the old owner", "partition", "answers"),
+    ("machine frozen: two holders afterwards, ms", "freeze", "dual_after_thaw_ms"),
+    ("short pause: moves", "pause", "moved"),
     ("switchover: outage, ms", "move", "outage_ms"),
     ("switchover: command until answer, ms", "move", "cmd_to_answer_ms"),
     ("service killed: outage, ms", "appkill", "outage_ms"),
     ("idle: resident memory of a node, MB", "idle", "rss"),
+    ("idle: proportional memory of a node, MB", "idle", "pss"),
     ("idle: CPU of a node, % of a core", "idle", "cpu"),
     ("load of the machine", "crash", "load"),
 )
@@ -35,8 +41,8 @@ ADDED = ("holders", "answers")
 def idle(file: pathlib.Path, column: str) -> list[float]:
     """One value for each node."""
     *memory, ticks = file.read_text().splitlines()
-    if column == "rss":
-        return [int(line.split(",")[2]) / 1024 for line in memory]
+    if column in MEMORY_FIELDS:
+        return [int(line.split(",")[MEMORY_FIELDS[column]]) / 1024 for line in memory]
     before, after = ticks.removeprefix("cpu_ticks before:").split(f"after {IDLE_SECONDS} s:")
     whole_core = IDLE_SECONDS * os.sysconf("SC_CLK_TCK")
     return [100 * (int(b) - int(a)) / whole_core for a, b in zip(before.split(), after.split(), strict=True)]

@@ -1,0 +1,56 @@
+"""Measures how long a real cluster takes to stop many services and to start them elsewhere. See docs/performance.md."""
+
+import argparse
+import os
+import signal
+import sys
+import time
+from pathlib import Path
+
+import evidence
+import watcher
+from cluster import PATIENCE, Cluster, running_cluster
+from system import CHECKOUT, await_condition, commit_of, isolate
+
+RELEASE_SECONDS = 0.5  # the fence budget of the default timing
+
+
+def await_all(cluster: Cluster, tags: set[str], nodes: set[str]) -> None:
+    def all_write() -> bool:
+        return tags <= {tag for tag, node in cluster.serving().items() if node in nodes}
+
+    await_condition(f"all services to run on {' or '.join(sorted(nodes))}", all_write, PATIENCE)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="testbed/chaos/many", description=__doc__)
+    parser.add_argument("services", type=int, choices=range(1, 201), metavar="SERVICES", help="1 to 200, each a process and a hierarchy of its own")
+    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
+    options = parser.parse_args()
+    commit, tags = commit_of(options.ark), {f"service-{number}" for number in range(options.services)}
+    isolate()
+    work = evidence.new_directory()
+    with evidence.kept_on_error(work), running_cluster(work, [options.ark.resolve()], size=3, seed=1) as cluster:
+        owner, *others = cluster.nodes
+        cluster.boot()
+        cluster.run_file(owner, [line for tag in sorted(tags) for line in (f"resource create {tag} --kit writer", f"restore {tag} --on {owner.name}")])
+        await_all(cluster, tags, {owner.name})
+        (node,) = owner.processes("node")
+        with owner.marked("stay-down"):
+            killed = time.monotonic()
+            os.kill(node, signal.SIGKILL)
+            await_all(cluster, tags, {other.name for other in others})
+        journal = cluster.journal()
+    evidence.merge_logs(work)
+
+    stopped = max(write.at for write in journal if write.node == owner.name) - killed
+    starts = [write.at - killed for write in watcher.starts(journal) if write.node != owner.name]
+    overlaps = len(watcher.overlaps(journal))
+    passed = not overlaps and stopped <= RELEASE_SECONDS
+    figures = f"stopped={stopped:.2f}s first_start={min(starts):.2f}s last_start={max(starts):.2f}s overlaps={overlaps}"
+    print("PASS" if passed else "FAIL", f"services={options.services} commit={commit}", figures)
+    return evidence.finish(work, passed=passed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
