@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 BUG = re.compile(r"(is a|because of a|as a) bug")
+RELEASE = "releasing all resources"  # what a node logs when its lease lapses, whether it has services or not
 
 
 def new_directory() -> Path:

@@ -112,8 +112,9 @@ class Machine:
         run("nsenter", "--target", str(self._power.pid), "--net", "ip", *arguments)
 
     def burn_cpu(self) -> None:
-        """Keeps all cores busy until the power is off, from inside the machine's control group, so that the load competes with its node."""
-        load = subprocess.Popen(["nice", "-n", "15", "sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec stress-ng -q --cpu 0', self._group], cwd=self.home)
+        """Keeps all cores busy until the power is off, as a service of this machine would: in its control group, and in a session of its own."""
+        script = 'echo $$ >"$0/cgroup.procs" && exec stress-ng -q --cpu 0'
+        load = subprocess.Popen(["nice", "-n", "15", "sh", "-c", script, self._group], cwd=self.home, start_new_session=True)
         threading.Thread(target=load.wait, daemon=True).start()
 
     def step_clock(self, seconds: float) -> None:

@@ -13,6 +13,7 @@ from cluster import PATIENCE, Cluster, running_cluster
 from system import CHECKOUT, await_condition, commit_of, isolate
 
 RELEASE_SECONDS = 0.5  # the fence budget of the default timing
+WATCH_SECONDS = 20  # the checks of all services come due together, several times
 
 
 def await_all(cluster: Cluster, tags: set[str], nodes: set[str]) -> None:
@@ -37,17 +38,18 @@ def main() -> int:
         await_all(cluster, tags, {owner.name})
         (node,) = owner.processes("node")
         with owner.marked("stay-down"):
-            killed = time.monotonic()
+            since, killed = cluster.note(f"kill -9 of {owner.name}"), time.monotonic()
             os.kill(node, signal.SIGKILL)
             await_all(cluster, tags, {other.name for other in others})
+            time.sleep(WATCH_SECONDS)
         journal = cluster.journal()
-    evidence.merge_logs(work)
+    releases = [line for line in evidence.merge_logs(work) if evidence.RELEASE in line and line >= since]
 
     stopped = max(write.at for write in journal if write.node == owner.name) - killed
     starts = [write.at - killed for write in watcher.starts(journal) if write.node != owner.name]
     overlaps = len(watcher.overlaps(journal))
-    passed = not overlaps and stopped <= RELEASE_SECONDS
-    figures = f"stopped={stopped:.2f}s first_start={min(starts):.2f}s last_start={max(starts):.2f}s overlaps={overlaps}"
+    passed = not overlaps and not releases and stopped <= RELEASE_SECONDS
+    figures = f"stopped={stopped:.2f}s first_start={min(starts):.2f}s last_start={max(starts):.2f}s overlaps={overlaps} releases={len(releases)}"
     print("PASS" if passed else "FAIL", f"services={options.services} commit={commit}", figures)
     return evidence.finish(work, passed=passed)
 

@@ -13,8 +13,6 @@ from cluster import SERVICES, Cluster, running_cluster
 from network import Impairment
 from system import CHECKOUT, await_condition, commit_of, isolate
 
-RELEASE = "releasing all resources"  # what a node logs when its lease lapses, whether it has services or not
-
 
 def adopt_advice(cluster: Cluster, minutes: float) -> str:
     """Measures with a lease that carries every delay, then changes to the advised one."""
@@ -56,7 +54,7 @@ def main() -> int:
             raise RuntimeError("stress-ng has ended early, so the run shows nothing")
         starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
         print(cluster.ask(cluster.nodes[0], "config timing --advise").stdout)
-    lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and RELEASE in line]
+    lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and evidence.RELEASE in line]
 
     passed = not starts and not lapses and serving.keys() == set(SERVICES)
     figures = f"minutes={options.minutes:g} commit={commit} {timing} starts={len(starts)} releases={len(lapses)} load={load:.1f}"

@@ -15,5 +15,5 @@ mkdir -p "$disk"
   echo "]"
   if [ "$M" = 2 ]; then echo "ark.store = \"$RUN/store\""; fi
 } > "$disk/ark.conf"
-"$ARK_ROOT/ark" agent --config "$disk/ark.conf" >> "$disk/agent.out" 2>&1 &
+setsid "$ARK_ROOT/ark" agent --config "$disk/ark.conf" >> "$disk/agent.out" 2>&1 & # as under systemd, in a session of its own
 while :; do sleep 3600 & wait $!; done

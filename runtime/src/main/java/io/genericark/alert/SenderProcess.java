@@ -3,6 +3,7 @@ package io.genericark.alert;
 import io.genericark.core.Diagnostic;
 import io.genericark.process.ClassArchives;
 import io.genericark.process.JavaOptions;
+import io.genericark.process.NodePriority;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ public final class SenderProcess implements AlertRounds.Sending {
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .redirectOutput(output().toFile());
         JavaOptions.hide(builder.environment());
-        process = builder.start();
+        process = NodePriority.startOrdinary(builder);
     }
 
     private List<String> command() {

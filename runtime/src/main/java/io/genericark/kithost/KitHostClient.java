@@ -11,6 +11,7 @@ import io.genericark.process.ControlGroups;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.NodePriority;
 import io.genericark.release.ReleaseCommand;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,7 +62,7 @@ public final class KitHostClient implements KitHost {
                 .orElse(command));
         launch.guard().putInto(builder.environment());
         JavaOptions.hide(builder.environment());
-        this.process = builder.start();
+        this.process = NodePriority.startOrdinary(builder);
         this.listener = listener;
     }
 

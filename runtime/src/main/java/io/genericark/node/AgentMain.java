@@ -5,6 +5,7 @@ import io.genericark.config.ConfigRefusedException;
 import io.genericark.core.NodeRole;
 import io.genericark.process.Boottime;
 import io.genericark.process.JavaOptions;
+import io.genericark.process.NodePriority;
 import io.genericark.process.ResidentMemory;
 import io.genericark.systemd.OwnUnit;
 import io.genericark.systemd.ServiceManager;
@@ -76,6 +77,7 @@ public final class AgentMain implements Callable<Integer> {
         var running = new AtomicReference<>(ArkNode.start(settings));
         var stop = new GracefulStop(manager, systemctl);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop.stop(running.get()), "stop"));
+        raisePriority(log); // not earlier: the start keeps all cores busy, and services may be running
         if (manager.isListening()) {
             var notices = new ServiceNotices(
                     manager,
@@ -101,6 +103,18 @@ public final class AgentMain implements Callable<Integer> {
         manager.status(ended.why());
         System.err.println("ark agent: " + ended.why());
         return ended.manner() == ArkNode.Manner.STOPPED ? 0 : 1;
+    }
+
+    private static void raisePriority(Logger log) {
+        try {
+            if (!NodePriority.raise()) {
+                log.info(
+                        "the node may not raise its CPU priority, so it can lose its lease when many actions run at once."
+                                + " Next: give ark the capability CAP_SYS_NICE, or LimitNICE=-15");
+            }
+        } catch (IOException e) {
+            log.info("the CPU priority of the node's session stays as it is: {}", e.getMessage());
+        }
     }
 
     /** Once, or until nothing is wrong with the unit any more. */

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 
 /**
  * What every user may read of a process in {@code /proc/PID/stat}, without waiting for the process. Source: proc_pid_stat(5), fields 3
- * (state), 4 (parent), 6 (session), 9 (flags), 22 (start), 26 (start of the code; 0 until execve is done), 50 and 51 (start and end of the
- * environment).
+ * (state), 4 (parent), 6 (session), 9 (flags), 19 (nice), 22 (start), 26 (start of the code; 0 until execve is done), 50 and 51 (start and
+ * end of the environment).
  *
  * @param startedTicks when it was started, since boot
  * @param isKernelThread not a real process
@@ -17,6 +17,7 @@ record ProcessStat(
         char state,
         long parent,
         long session,
+        int nice,
         long startedTicks,
         boolean isKernelThread,
         boolean isStarted,
@@ -34,6 +35,7 @@ record ProcessStat(
                 fields[0].charAt(0),
                 number(fields, 4),
                 number(fields, 6),
+                (int) number(fields, 19),
                 number(fields, 22),
                 (number(fields, 9) & KERNEL_THREAD) != 0,
                 number(fields, 26) != 0,

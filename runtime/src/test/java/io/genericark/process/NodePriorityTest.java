@@ -1,0 +1,83 @@
+package io.genericark.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class NodePriorityTest {
+    private static final Path AUTOGROUP = Path.of("/proc/self/autogroup");
+
+    private int ordinary;
+
+    @BeforeEach
+    void requireRoot() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "raising a priority takes root");
+        ordinary = ProcessStat.of(Path.of("/proc/self")).nice();
+    }
+
+    @Test
+    void allThreadsAreRaisedButNoChildAndNoSharedSession() throws Exception {
+        String session = session();
+        assertThat(node()).containsExactly("raised true", "threads [-15]", "child " + ordinary, "session " + session);
+    }
+
+    @Test
+    void aSessionOfItsOwnIsRaisedToo() throws Exception {
+        assumeTrue(Files.exists(AUTOGROUP), "the kernel has autogroups");
+        assertThat(node("setsid")).contains("session -15");
+    }
+
+    @Test
+    void withoutThePermissionNothingChanges() throws Exception {
+        assertThat(node("setpriv", "--bounding-set=-sys_nice", "prlimit", "--nice=0"))
+                .contains("raised false", "threads [" + ordinary + "]", "child " + ordinary);
+    }
+
+    private static List<String> node(String... wrapper) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(wrapper));
+        command.addAll(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Xint", // compiler threads come and go
+                "-cp",
+                String.valueOf(System.getProperty("java.class.path")),
+                Node.class.getName()));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        List<String> lines = process.inputReader().lines().toList();
+        assertThat(process.waitFor()).as("%s", lines).isZero();
+        return lines;
+    }
+
+    /** The nice value of this process's autogroup. */
+    private static String session() throws IOException {
+        return Files.exists(AUTOGROUP) ? Files.readString(AUTOGROUP).strip().replaceFirst(".* ", "") : "none";
+    }
+
+    static final class Node {
+        private Node() {}
+
+        public static void main(String[] args) throws IOException {
+            System.out.println("raised " + NodePriority.raise());
+            var values = new TreeSet<Integer>();
+            try (var threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
+                for (Path thread : threads) {
+                    values.add(ProcessStat.of(thread).nice());
+                }
+            }
+            System.out.println("threads " + values);
+            System.out.println("child "
+                    + NodePriority.startOrdinary(new ProcessBuilder("nice"))
+                            .inputReader()
+                            .readLine());
+            System.out.println("session " + session());
+        }
+    }
+}
