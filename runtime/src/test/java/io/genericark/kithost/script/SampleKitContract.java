@@ -1,6 +1,7 @@
 package io.genericark.kithost.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.FreePort;
@@ -13,6 +14,7 @@ import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
 import io.genericark.kithost.child.Children;
+import io.genericark.kithost.protocol.RefusedFile;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import java.io.IOException;
@@ -21,9 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -40,7 +44,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
 
     private static final Path SCRIPTS =
             Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("scripts");
-    private static final Map<Python, Map<String, RecoveryKit>> KITS = new HashMap<>();
+    private static final Map<Python, ScriptKits> SCRIPT_KITS = new HashMap<>();
 
     private final String tag = "contract-" + UUID.randomUUID();
     private final RecoveryKit kit;
@@ -59,23 +63,25 @@ abstract class SampleKitContract extends RecoveryKitContract {
         this.python = python;
     }
 
-    /** The kit of this name, run by this Python if it is in Python. */
+    /** The kit of this name, run by this Python if it is in Python. As on a node, a load that has timed out is tried again. */
     static RecoveryKit load(String name, Python python) {
-        RecoveryKit wanted =
-                KITS.computeIfAbsent(python, SampleKitContract::all).get(name);
-        if (wanted == null) {
-            throw new IllegalStateException("no kit " + name);
-        }
-        return wanted;
+        ScriptKits scripts = SCRIPT_KITS.computeIfAbsent(python, SampleKitContract::scriptKits);
+        Map<String, RecoveryKit> found = new HashMap<>();
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(5))
+                .untilAsserted(() -> {
+                    List<RefusedFile> refused = new ArrayList<>();
+                    scripts.load(each -> found.put(each.kit().descriptor().name(), each.kit()), refused::add);
+                    assertThat(found).as("refused: %s", refused).containsKey(name);
+                });
+        return Objects.requireNonNull(found.get(name));
     }
 
-    private static Map<String, RecoveryKit> all(Python python) {
+    private static ScriptKits scriptKits(Python python) {
         Path output = untilTheEnd().directory();
-        Map<String, RecoveryKit> found = new HashMap<>();
         Mark run = new Mark("ARK_RUN", output.toString());
-        new ScriptKits(SCRIPTS, new Children(output, run), python, output.resolve("copies"))
-                .load(each -> found.put(each.kit().descriptor().name(), each.kit()), refused -> {});
-        return found;
+        return new ScriptKits(SCRIPTS, new Children(output, run), python, output.resolve("copies"));
     }
 
     /** All classes of tests use the same kits. */
