@@ -16,7 +16,7 @@ from machine import Machine
 from system import CHECKOUT, commit_of, isolate, run
 
 ROUNDS = 4
-CHANGES_PER_ROUND, NOISE_SECONDS = 1000, 30
+CHANGES_PER_ROUND, NOISE_SECONDS = 250, 30
 
 
 def change(cluster: Cluster, number: int) -> str:

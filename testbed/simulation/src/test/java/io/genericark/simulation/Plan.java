@@ -75,10 +75,14 @@ record Plan(
     /** The same for changes of parameters, restarts and maintenance. */
     static final long MAINTENANCE = 0x6D61696E;
 
-    /** The same for upgrades. */
+    /** The same for last wills. */
     static final long WILLS = 0x77696C6C;
 
+    /** The same for upgrades. */
     static final long UPGRADES = 0x7570;
+
+    /** From here up to the seeds with a store, clusters have nine nodes. */
+    private static final long FIRST_SEED_OF_NINE = 900_000;
 
     /** Which proposals may be committed very late. */
     enum Late {
@@ -102,9 +106,10 @@ record Plan(
                 weights.put(fault, 1 + chance.below(8));
             }
         }
+        var few = 2 + chance.below(4);
         return new Plan(
                 seed,
-                2 + chance.below(4),
+                seed >= FIRST_SEED_OF_NINE && !StorePlan.has(seed) ? 9 : few,
                 chance.below(2),
                 1 + chance.below(3),
                 chance.pick(List.of(Timing.DEFAULT, Timing.DEFAULT, Timing.DEFAULT, Timing.FAST, Timing.WAN)),
