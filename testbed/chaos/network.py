@@ -11,7 +11,7 @@ import struct
 import threading
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000  # linux/if_tun.h
@@ -71,6 +71,8 @@ class Switch:
                     self._impairments.remove(impairment)
 
     def _forward(self) -> None:
+        with suppress(PermissionError):  # busy nodes outrank any nice value of this session, and would stall their own network
+            os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(1))
         while True:
             ready = self._readable.poll(max(0.0, self._delayed[0][0] - time.monotonic()) if self._delayed else -1)
             with self._lock:
