@@ -83,7 +83,8 @@ def main(work: pathlib.Path) -> int:
         print(f"{title:44} {spread(ours):26} {spread(theirs):26} {ratio}")
         if math.inf in ours or (column in ADDED and any(ours)):
             correct = False
-    print("ark: a successor in every trial, and never two holders" if correct else "ark: NO successor, or TWO holders")
+    good = "a successor in every trial, and never two holders after a crash or a partition"
+    print("ark:", good if correct else "NO successor, or TWO holders")
     return 0 if correct else 1
 
 
