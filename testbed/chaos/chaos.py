@@ -17,7 +17,7 @@ from cluster import PATIENCE, SERVICES, Cluster, running_cluster
 from faults import REPERTOIRE
 from machine import Machine
 from schedule import Episode, Strike, episodes
-from system import CHECKOUT, await_condition, commit_of, isolate
+from system import add_build_option, await_condition, commit_of, isolate
 
 
 @dataclass
@@ -133,7 +133,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--minutes", type=float, default=6, help="how long new faults begin; default: 6")
     parser.add_argument("--nodes", type=int, choices=(2, 3), default=3, help="2: two nodes and a store; default: 3")
     parser.add_argument("--only", nargs="+", choices=REPERTOIRE, default=list(REPERTOIRE), metavar="FAULT", help=f"of: {' '.join(REPERTOIRE)}")
-    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
+    add_build_option(parser)
     parser.add_argument("--earlier", type=Path, metavar="CHECKOUT", help="an earlier build; nodes are upgraded from it and go back to it")
     parser.add_argument("--record", type=Path, metavar="CSV", help="append the result to this file")
     options = parser.parse_args()

@@ -1,4 +1,4 @@
-"""Checks that a node does not grow: neither with changes of the configuration nor with noise on its ports. See docs/reliability.md."""
+"""Prints what a node uses under configuration changes or noise on its ports. PASS means that nothing was disrupted, not that nothing grew."""
 
 import argparse
 import random
@@ -13,7 +13,7 @@ import evidence
 import watcher
 from cluster import Cluster, running_cluster
 from machine import Machine
-from system import CHECKOUT, commit_of, isolate, run
+from system import add_build_option, commit_of, isolate, run
 
 ROUNDS = 4
 CHANGES_PER_ROUND, NOISE_SECONDS = 250, 30
@@ -60,7 +60,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="testbed/chaos/footprint", description=__doc__)
     parser.add_argument("load", choices=("changes", "noise"), help=f"a round is {CHANGES_PER_ROUND} changes, or {NOISE_SECONDS} s of noise")
     parser.add_argument("--rounds", type=int, default=ROUNDS, help=f"default: {ROUNDS}")
-    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
+    add_build_option(parser)
     options = parser.parse_args()
     commit = commit_of(options.ark)
     isolate()

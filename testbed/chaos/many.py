@@ -5,12 +5,11 @@ import os
 import signal
 import sys
 import time
-from pathlib import Path
 
 import evidence
 import watcher
 from cluster import PATIENCE, Cluster, running_cluster
-from system import CHECKOUT, await_condition, commit_of, isolate
+from system import add_build_option, await_condition, commit_of, isolate
 
 RELEASE_SECONDS = 0.5  # the fence budget of the default timing
 WATCH_SECONDS = 20  # the checks of all services come due together, several times
@@ -25,9 +24,11 @@ def await_all(cluster: Cluster, tags: set[str], nodes: set[str]) -> None:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="testbed/chaos/many", description=__doc__)
-    parser.add_argument("services", type=int, choices=range(1, 201), metavar="SERVICES", help="1 to 200, each a process and a hierarchy of its own")
-    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
+    parser.add_argument("services", type=int, metavar="SERVICES", help="1 to 200, each a process and a hierarchy of its own")
+    add_build_option(parser)
     options = parser.parse_args()
+    if not 1 <= options.services <= 200:
+        parser.error(f"SERVICES is 1 to 200, not {options.services}")
     commit, tags = commit_of(options.ark), {f"service-{number}" for number in range(options.services)}
     isolate()
     work = evidence.new_directory()

@@ -5,13 +5,12 @@ import os
 import sys
 import time
 from contextlib import ExitStack
-from pathlib import Path
 
 import evidence
 import watcher
 from cluster import SERVICES, Cluster, running_cluster
 from network import Impairment
-from system import CHECKOUT, await_condition, commit_of, isolate
+from system import add_build_option, await_condition, commit_of, isolate
 
 
 def adopt_advice(cluster: Cluster, minutes: float) -> str:
@@ -29,7 +28,7 @@ def main() -> int:
     parser.add_argument("condition", choices=("cpu", "lossy"), help="cpu: stress-ng on all nodes; lossy: 5 %% loss and 0 to 200 ms for each packet")
     parser.add_argument("--minutes", type=float, default=30, help="with the advised timing; default: 30")
     parser.add_argument("--measure", type=float, default=5, metavar="MINUTES", help="before the advice; default: 5")
-    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
+    add_build_option(parser)
     options = parser.parse_args()
     commit = commit_of(options.ark)
     isolate()

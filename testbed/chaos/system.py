@@ -1,5 +1,6 @@
 """What the other modules need of the operating system."""
 
+import argparse
 import os
 import shutil
 import signal
@@ -28,6 +29,10 @@ def await_condition(what: str, condition: Callable[[], object], seconds: float =
         if time.monotonic() > deadline:
             raise TimeoutError(f"waited {seconds:g} s for {what}")
         time.sleep(seconds / 150)
+
+
+def add_build_option(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--ark", type=Path, default=CHECKOUT, metavar="CHECKOUT", help="the build to test; default: this one")
 
 
 def commit_of(checkout: Path) -> str:

@@ -28,6 +28,10 @@ class WatcherTest(unittest.TestCase):
         found = overlaps(journal("1 web a 1 1", "5 web b 2 5", "10.1 web a 1 1", "10.2 web c 1 1", "10.3 web a 1 10.3", "11 web a 1 1"))
         self.assertEqual([overlap.late.at for overlap in unexplained(found, [Pause("a", 2, 10)])], [10.2, 10.3, 11])
 
+    def test_a_longer_release_time_explains_more_after_a_pause_but_not_before_it(self):
+        found = overlaps(journal("1 db a 1 1", "2 db b 2 2", "3 db a 1 1", "13 db a 1 1", "14 db a 1 1"))
+        self.assertEqual([overlap.late.at for overlap in unexplained(found, [Pause("a", 5, 10)])], [3, 14])
+
     def test_a_restart_on_the_same_node_is_a_start(self):
         self.assertEqual([write.at for write in starts(journal("1 web a 1 1", "2 web a 1 1", "3 web a 1 3"))], [1, 3])
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 # How long a machine may act after a pause: a heartbeat and the release time, as "What remains" in docs/failure-model.md says.
 GRACE_AFTER_PAUSE = {"web": 0.25 + 0.5, "db": 0.25 + 3}
+GRACE_BEFORE_PAUSE = 0.75  # a service that reads the clock just before a pause appends that line after it
 
 
 @dataclass(frozen=True)
@@ -30,9 +31,8 @@ class Pause:
     end: float
 
     def explains(self, write: Write) -> bool:
-        """A service that reads the clock just before the pause appends that line after it."""
-        grace = GRACE_AFTER_PAUSE[write.tag]
-        return write.node == self.node and write.started < self.end and self.start - grace <= write.at <= self.end + grace
+        in_grace = self.start - GRACE_BEFORE_PAUSE <= write.at <= self.end + GRACE_AFTER_PAUSE[write.tag]
+        return write.node == self.node and write.started < self.end and in_grace
 
 
 @dataclass(frozen=True)

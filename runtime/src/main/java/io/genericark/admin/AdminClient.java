@@ -75,7 +75,7 @@ public final class AdminClient implements AutoCloseable {
         } catch (ClosedChannelException closedHere) {
             throw closedHere;
         } catch (IOException closedThere) {
-            // no static logger: starting Logback would add a tenth to the time of every command
+            // no static logger: it would start Logback for every command
             LoggerFactory.getLogger(AdminClient.class)
                     .debug("the node did not accept the request and may have replied why: {}", closedThere.toString());
         }

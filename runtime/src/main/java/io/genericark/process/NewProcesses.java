@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The processes that were started after some moment, told by their ids alone, which the kernel hands out in a circle. Some are missed if the
- * ids have gone all the way round since, so safety must not depend on this. Source: pid_namespaces(7).
+ * The processes that were started after some moment, identified by PID alone. Some are missed if the kernel has cycled through all PIDs
+ * since, so safety must not depend on this. Source: pid_namespaces(7).
  */
 public final class NewProcesses {
     /** Every process counts as new. */

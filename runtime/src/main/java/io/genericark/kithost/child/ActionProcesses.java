@@ -109,11 +109,17 @@ public final class ActionProcesses {
             answered = true;
             return answer;
         } finally {
-            if (used && answered && action.isLook()) {
-                endLeftoversOfCheck(started);
-            } else if (used && !(answered && action.leavesProcesses())) {
-                MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
+            if (used) {
+                endLeftovers(answered, started);
             }
+        }
+    }
+
+    private void endLeftovers(boolean answered, NewProcesses started) {
+        if (answered && action.isLook()) {
+            endLeftoversOfCheck(started);
+        } else if (!answered || !action.leavesProcesses()) {
+            MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
         }
     }
 
