@@ -3,7 +3,6 @@
 import json
 import os
 import secrets
-import shlex
 import shutil
 import subprocess
 import time
@@ -17,9 +16,10 @@ from aws import EIP_NAME, VIP, SimulatedAws
 from machine import LAN, Machine
 from network import Switch
 from system import HERE, await_condition, own_control_group, run
+from terminals import Terminals
 from watcher import Pause, Write
 
-SERVICES = ("web", "db")
+SERVICES = ("web", "db", "app")
 AWS_ADDRESS = "10.77.0.254"
 PATIENCE = 300  # seconds. It covers the pauses between two retries of a hierarchy that has failed on all nodes.
 
@@ -29,6 +29,7 @@ class Cluster:
 
     def __init__(self, work: Path, builds: list[Path], size: int, switch: Switch, aws: SimulatedAws, group: Path) -> None:
         self.work, self.builds, self.switch, self.aws = work, builds, switch, aws
+        self.terminals = Terminals(builds[-1] / "ark")
         self.pauses: list[Pause] = []
         names = ("node-a", "node-b", "node-c", "node-d")
         machines = [Machine(name, f"10.77.0.{i}", work, group, switch, aws.environment(name)) for i, name in enumerate(names, 1)]
@@ -48,6 +49,8 @@ class Cluster:
         lines = [
             f'ark.cluster {{ name = chaos, key-file = "{self.work}/cluster.key" }}',
             f"ark.node {{ name = {machine.name}, state-dir = disk/state, run-dir = run }}",
+            f'ark.kits.systemctl = "{machine.systemctl}"',
+            "ark.standby.interval = 10 s",
             "ark.nodes = [",
             *(f'  {{ name = {node.name}, address = "{node.address}:7400", paths = ["{node.address}:7401"] }}' for node in members),
             "]",
@@ -72,11 +75,13 @@ class Cluster:
             f"resource create address --kit ip-address --extend {','.join(backwards)} --policy switchback=automatic ip={LAN}.100",
             f"resource create web --kit writer {policies} --extend {','.join(order)}",
             f"resource create db --kit daemon {policies} --extend {','.join(backwards)} --policy switchback=automatic",
+            f"resource create app --kit systemd:app --policy check-interval=3s --policy release=3s --extend {','.join(order)}",
             "resource depend web vip",
             "resource depend web eip",
             "resource depend db address",
             "restore web",
             "restore db",
+            "restore app",
         ):
             self.insist(command)
 
@@ -89,8 +94,7 @@ class Cluster:
 
     def ask(self, node: Machine, command: str) -> subprocess.CompletedProcess[str]:
         """Runs an `ark` command on a node. Exit code 124: no answer within half a minute."""
-        words = ["nice", "-n", "15", "timeout", "30", str(self.builds[-1] / "ark"), "--socket", str(node.socket), *shlex.split(command)]
-        return subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        return self.terminals.run(f"{command} --socket {node.socket}")
 
     def order(self, node: Machine, command: str) -> bool:
         """Whether the command succeeded. Any answer is acceptable while something is broken."""
@@ -108,7 +112,7 @@ class Cluster:
 
     def view(self, node: Machine, command: str) -> dict[str, Any]:
         """Empty if the node does not answer."""
-        printed = self.ask(node, f"{command} -o json").stdout
+        printed = self.terminals.run(f"{command} -o json --socket {node.socket} || true").stdout
         return dict(json.loads(printed)) if printed.strip() else {}
 
     def members(self, node: Machine) -> dict[str, str]:
@@ -146,6 +150,7 @@ def running_cluster(work: Path, builds: list[Path], size: int, seed: int) -> Ite
         group.mkdir()
         cleanup.callback(group.rmdir)
         cluster = Cluster(work, builds, size, switch, aws, group)
+        cleanup.callback(cluster.terminals.close)
         for machine in (*cluster.nodes, cluster.spare):
             cleanup.callback(machine.close)
         yield cluster

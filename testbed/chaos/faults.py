@@ -307,7 +307,7 @@ def hang_service(cluster: Cluster, victim: Machine, dice: random.Random) -> Step
 @fault()
 def broken_kit(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     with victim.marked(dice.choice(["check-hangs", "restore-hangs", "restore-fails"])):
-        cluster.order(victim, f"switchover {dice.choice(SERVICES)} --to {victim.name} --yes --no-wait")
+        cluster.order(victim, f"switchover {dice.choice(['web', 'db'])} --to {victim.name} --yes --no-wait")
         yield
 
 
@@ -316,6 +316,65 @@ def slow_release(cluster: Cluster, victim: Machine, dice: random.Random) -> Step
     """The release step of `db` takes longer than the fence budget, but no longer than its kit declares."""
     with victim.marked("release-is-slow"), REPERTOIRE[dice.choice(["kill-node", "partition"])].inject(cluster, victim, dice):
         yield
+
+
+def await_owner(cluster: Cluster, service: str) -> Machine:
+    serving: dict[str, str] = {}
+
+    def runs() -> bool:
+        serving.update(cluster.serving())
+        return service in serving
+
+    await_condition(f"{service} to run", runs, PATIENCE)
+    return next(node for node in cluster.nodes if node.name == serving[service])
+
+
+@fault(alone=True)
+def unit_keeps_crashing(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """systemd would restart it for ever: the cluster has to move it."""
+    owner = await_owner(cluster, "app")
+    with owner.marked("unit-crashes"):
+        owner.send("journal\0app\0", signal.SIGKILL)
+        yield
+        await_condition(f"app to leave {owner.name}", lambda: cluster.serving().get("app", owner.name) != owner.name, PATIENCE)
+
+
+@fault(alone=True)
+def unit_started_on_standby(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """The cluster has to show it. That copy writes nothing, since the cluster cannot prevent it."""
+    standby = dice.choice(peers(cluster, await_owner(cluster, "app")))
+
+    def is_shown() -> bool:
+        standby.manage_unit("start")  # again: a release in between stops it
+        status = cluster.view(victim, "status")
+        has_moved_there = any(row["name"] == "app" and row["owner"] == standby.name for row in status.get("hierarchies", []))
+        return has_moved_there or any("systemctl stop app.service" in problem["next"] for problem in status.get("problems", []))
+
+    with standby.marked("unit-is-idle"):
+        standby.manage_unit("start")
+        yield
+        await_condition(f"the status to show the unit on {standby.name}", is_shown, PATIENCE)
+    standby.manage_unit("stop")
+
+
+@fault(alone=True)
+def log_flood(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
+    """Each check logs 1,000 different lines; 300 a minute may reach the log."""
+    kit, console = victim.home / "scripts" / "chatty.js", victim.home / "console.log"
+    kit.write_text(
+        "export function restore() {}\nexport function remove() {}\nexport function quickCheck(ctx) {\n"
+        "  for (let i = 0; i < 1000; i++) ctx.log.info('chatter ' + Math.random().toString(36));\n  return true;\n}\n"
+    )
+    start, before = time.monotonic(), console.read_bytes().count(b"chatter")
+    cluster.insist(f"resource create chatty --kit chatty --extend {victim.name}:1 --policy check-interval=1s")
+    cluster.insist("restore chatty")
+    yield
+    cluster.insist("remove chatty --yes")
+    cluster.insist("resource delete chatty")
+    kit.unlink()
+    lines, seconds = console.read_bytes().count(b"chatter") - before, time.monotonic() - start
+    if lines > 300 * (seconds // 60 + 2):
+        raise RuntimeError(f"{victim.name} has logged {lines} lines of one resource in {seconds:.0f} s")
 
 
 @fault()

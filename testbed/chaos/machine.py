@@ -25,6 +25,7 @@ class Machine:
         self.home = work / name
         self.image = self.home / "disk.img"
         self.socket = self.home / "run" / "admin.sock"
+        self.systemctl = self.home / "run" / "systemd" / "systemctl"  # a stand-in, see `boot`
         self._group, self._switch = group / name, switch
         self._environment = environment
         self._power: subprocess.Popen[bytes] | None = None
@@ -110,6 +111,12 @@ class Machine:
     def _ip(self, *arguments: str) -> None:
         assert self._power
         run("nsenter", "--target", str(self._power.pid), "--net", "ip", *arguments)
+
+    def manage_unit(self, verb: str) -> None:
+        assert self._power
+        inside = ["nsenter", f"--target={self._power.pid}", "--mount", "--uts", f"--pid=/proc/{self._power.pid}/ns/pid_for_children"]
+        with (self.home / "systemctl.log").open("ab") as log:  # the unit would keep a pipe open
+            subprocess.run([*inside, str(self.systemctl), verb, "app"], stdin=subprocess.DEVNULL, stdout=log, stderr=log, check=True)
 
     def burn_cpu(self) -> None:
         """Keeps all cores busy until the power is off, as a service of this machine would: in its control group, and in a session of its own."""

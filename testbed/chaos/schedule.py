@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 # Victims are named by their role when the episode begins, because most faults only matter on an owner.
-ROLES = ("web", "web", "db", "db", "leader", "any")
+ROLES = ("web", "web", "db", "db", "app", "leader", "any")
 
 
 @dataclass(frozen=True)
