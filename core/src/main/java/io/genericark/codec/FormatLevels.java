@@ -106,7 +106,8 @@ public final class FormatLevels {
                     Command.OutdateData _,
                     Command.AcceptData _,
                     Command.ReportData _,
-                    Command.UnsetParameters _ -> 5;
+                    Command.UnsetParameters _,
+                    Command.Batch _ -> 5;
         };
     }
 

@@ -77,6 +77,7 @@ final class StoredNames {
             Map.entry(Command.GiveUp.class, "GiveUp"),
             Map.entry(Command.Released.class, "Released"),
             Map.entry(Command.Stable.class, "Stable"),
+            Map.entry(Command.Batch.class, "Batch"),
             Map.entry(SubmitResult.Accepted.class, "Accepted"),
             Map.entry(SubmitResult.Refused.class, "Refused"));
 

@@ -22,7 +22,7 @@ public record ClusterKits(
 
     public ClusterKits {
         onNodes = Collections.unmodifiableSortedMap(new TreeMap<>(onNodes));
-        served = Collections.unmodifiableSortedMap(new TreeMap<>(served));
+        served = PersistentMap.copyOf(served);
         pushed = Collections.unmodifiableSortedMap(new TreeMap<>(pushed));
     }
 

@@ -142,6 +142,7 @@ public final class ClusterMachine {
             case Command.GiveUp c -> OwnerCommands.giveUp(tx, c);
             case Command.Released c -> OwnerCommands.released(tx, c);
             case Command.Stable c -> OwnerCommands.stable(tx, c);
+            case Command.Batch c -> BatchCommands.apply(c, each -> dispatch(tx, each));
         }
     }
 }

@@ -153,18 +153,12 @@ public record ClusterState(
 
     /** The placement of the hierarchy that the resource belongs to. */
     public Placement placementOf(Tag tag) {
-        return placements.getOrDefault(Hierarchies.of(this, tag).key(), Placement.NONE);
+        return placements.getOrDefault(DependencyGraph.of(dependencies).key(tag), Placement.NONE);
     }
 
     /** True when the operator wants any of these resources in service. */
     public boolean anyWanted(Hierarchy hierarchy) {
-        for (var tag : hierarchy.members()) {
-            var resource = resources.get(tag);
-            if (resource != null && resource.wanted()) {
-                return true;
-            }
-        }
-        return false;
+        return hierarchy.isAnyWanted(resources);
     }
 
     public ResourceStatus statusOf(Tag tag, NodeId node) {

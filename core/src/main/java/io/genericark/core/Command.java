@@ -362,4 +362,11 @@ public sealed interface Command {
 
     /** The hierarchy has been in service long enough that old failures elsewhere may be forgotten. */
     record Stable(NodeId node, long incarnation, long epoch, Tag tag) implements Command {}
+
+    /** Several reports in one log entry; see {@link BatchCommands}. */
+    record Batch(List<Command> commands) implements Command {
+        public Batch {
+            commands = List.copyOf(commands);
+        }
+    }
 }

@@ -80,6 +80,12 @@ final class DependencyGraph extends AbstractSet<Dependency> implements SortedSet
         return parents.getOrDefault(tag, Collections.emptySortedSet());
     }
 
+    /** The key of the hierarchy of this resource. */
+    Tag key(Tag tag) {
+        var found = hierarchies.get(tag);
+        return found == null ? tag : found.key();
+    }
+
     /** The hierarchy of this resource. */
     Hierarchy hierarchy(Tag tag) {
         var found = hierarchies.get(tag);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Queries on the dependency graph of a cluster. */
 public final class Hierarchies {
@@ -25,6 +26,19 @@ public final class Hierarchies {
                 found.add(hierarchy);
             }
         }
+        return found;
+    }
+
+    /** Those that have a placement of this kind, in the same order; faster than a filter on {@link #all}. */
+    public static List<Hierarchy> placed(ClusterState state, Predicate<Placement> which) {
+        var found = new ArrayList<Hierarchy>();
+        state.placements().forEach((key, placement) -> {
+            if (which.test(placement)
+                    && state.resources().containsKey(key)
+                    && of(state, key).key().equals(key)) {
+                found.add(of(state, key));
+            }
+        });
         return found;
     }
 

@@ -33,6 +33,16 @@ public record Hierarchy(SortedSet<Tag> members, List<Tag> roots, List<Tag> resto
         });
     }
 
+    boolean isAnyWanted(Map<Tag, Resource> resources) {
+        for (var tag : members) {
+            var resource = resources.get(tag);
+            if (resource != null && resource.wanted()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The name that people know it by: its first root. */
     public Tag name() {
         return roots.getFirst();

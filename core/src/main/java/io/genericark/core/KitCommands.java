@@ -78,26 +78,27 @@ final class KitCommands {
      */
     static void rememberServed(ClusterTransaction tx) {
         var state = tx.state();
-        var next = new TreeMap<>(tx.kits.served());
-        next.keySet().retainAll(tx.resources.keySet());
+        var served = PersistentMap.copyOf(tx.kits.served());
+        for (var tag : tx.kits.served().keySet()) {
+            served = tx.resources.containsKey(tag) ? served : served.without(tag);
+        }
         for (var resource : tx.resources.values()) {
             var tag = resource.tag();
             var placement = state.placementOf(tag);
             var owner = placement.owner();
             if (owner == null || !state.statusOf(tag, owner).state().inService()) {
                 if (!resource.wanted()) {
-                    next.remove(tag);
+                    served = served.without(tag);
                 }
             } else {
                 var report = tx.kits.reported(owner, placement.incarnation());
                 var kit = report == null ? null : report.kits().get(KitCompatibility.bare(resource.kit()));
                 if (kit != null && !kit.hash().isEmpty()) {
-                    next.put(tag, new KitInService(owner, kit));
+                    var inService = new KitInService(owner, kit);
+                    served = inService.equals(served.get(tag)) ? served : served.with(tag, inService);
                 }
             }
         }
-        if (!next.equals(tx.kits.served())) {
-            tx.kits = tx.kits.withServed(next);
-        }
+        tx.kits = tx.kits.withServed(served);
     }
 }

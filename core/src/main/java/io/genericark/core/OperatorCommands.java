@@ -74,6 +74,7 @@ public final class OperatorCommands {
             case Command.GiveUp c -> false;
             case Command.Released c -> false;
             case Command.Stable c -> false;
+            case Command.Batch c -> false;
         };
     }
 }

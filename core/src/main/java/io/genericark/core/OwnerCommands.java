@@ -6,7 +6,8 @@ final class OwnerCommands {
 
     static void report(ClusterTransaction tx, Command.Report c) {
         var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
-        var before = tx.before.statusOf(c.tag(), c.node());
+        var earlier = tx.state();
+        var before = earlier.statusOf(c.tag(), c.node());
         if (before.state() == c.state() && before.note().equals(c.note())) {
             throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
         }
@@ -16,7 +17,7 @@ final class OwnerCommands {
         if (!isStillUnknown || before.state() != c.state()) {
             say(tx, c);
         }
-        announce(tx, hierarchy, c);
+        announce(tx, earlier, hierarchy, c);
     }
 
     private static void say(ClusterTransaction tx, Command.Report c) {
@@ -32,9 +33,9 @@ final class OwnerCommands {
         tx.say(severity, c.tag(), message);
     }
 
-    private static void announce(ClusterTransaction tx, Hierarchy hierarchy, Command.Report c) {
-        if (!inService(tx.before, hierarchy, c.node()) && inService(tx.state(), hierarchy, c.node())) {
-            var name = Hierarchies.wantedName(tx.before, hierarchy);
+    private static void announce(ClusterTransaction tx, ClusterState earlier, Hierarchy hierarchy, Command.Report c) {
+        if (!inService(earlier, hierarchy, c.node()) && inService(tx.state(), hierarchy, c.node())) {
+            var name = Hierarchies.wantedName(earlier, hierarchy);
             tx.info(name, "{} is in service on {}, epoch {}", name, c.node(), c.epoch());
         }
     }
@@ -88,8 +89,9 @@ final class OwnerCommands {
         if (placement.phase() != Phase.RELEASING) {
             throw RejectedException.stale("{} is not being released", c.tag());
         }
+        var earlier = tx.state();
         for (var tag : hierarchy.members()) {
-            if (tx.before.statusOf(tag, c.node()).state() != ResourceState.OSF) {
+            if (earlier.statusOf(tag, c.node()).state() != ResourceState.OSF) {
                 tx.status(tag, c.node(), ResourceState.OSU, "");
             }
         }

@@ -27,7 +27,7 @@ public final class PlacementRetries {
         var placement = tx.placement(hierarchy);
         var same = placement.epoch() == c.epoch() && placement.retries() == c.retries();
         if ((!same && tx.keeps(Safeguard.RETRY_NAMES_PLACEMENT))
-                || first(tx.before, hierarchy).isEmpty()) {
+                || first(tx.state(), hierarchy).isEmpty()) {
             throw RejectedException.stale("{} is no longer waiting for a retry", c.tag());
         }
         var name = hierarchy.name();

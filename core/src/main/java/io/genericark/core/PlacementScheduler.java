@@ -61,7 +61,7 @@ final class PlacementScheduler {
         var target = placement.next();
         var waits = target == null
                 && placement.phase() == Phase.PLACED
-                && tx.state().anyWanted(hierarchy)
+                && hierarchy.isAnyWanted(tx.resources)
                 && Maintenance.includes(tx, hierarchy, owner);
         var onlyFailedLeft = best(tx, hierarchy, out).isEmpty()
                 && (FailoverLimits.of(tx.state(), hierarchy) == Failover.AUTOMATIC
@@ -104,7 +104,7 @@ final class PlacementScheduler {
             return;
         }
         var owner = tx.node(Objects.requireNonNull(placement.owner()));
-        if (!tx.state().anyWanted(hierarchy)) {
+        if (!hierarchy.isAnyWanted(tx.resources)) {
             release(tx, hierarchy, null, Message.of("removed on request"));
         } else if (owner.presence() == MembershipState.LEAVING) {
             stopWith(tx, hierarchy, owner.id());
@@ -119,6 +119,9 @@ final class PlacementScheduler {
     }
 
     private static boolean makesWay(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        if (tx.policies.rules().colocations().isEmpty()) {
+            return false;
+        }
         var why = ColocationConstraints.reasonToLeave(tx.state(), hierarchy, owner);
         why.ifPresent(reason -> {
             FailoverLimits.requested(tx, hierarchy);
@@ -149,7 +152,7 @@ final class PlacementScheduler {
 
     private static void placeWhereWanted(ClusterTransaction tx, Hierarchy hierarchy) {
         var placement = tx.placement(hierarchy);
-        if (placement.phase() != Phase.OUT || !tx.state().anyWanted(hierarchy)) {
+        if (placement.phase() != Phase.OUT || !hierarchy.isAnyWanted(tx.resources)) {
             return;
         }
         var state = tx.state();

@@ -42,6 +42,7 @@
  * <tr><td>{@link DependencyCommands} <td>Joins and splits hierarchies.
  * <tr><td>{@link ServiceCommands}    <td>Restores, removes, restarts and moves hierarchies on request.
  * <tr><td>{@link OwnerCommands}      <td>Applies the reports of an owner about its hierarchy.
+ * <tr><td>{@link BatchCommands}      <td>Applies several such reports as one log entry.
  *
  * <tr><th colspan="2">Membership
  * <tr><td>{@link Membership}         <td>Decides which nodes are members and which are lost.

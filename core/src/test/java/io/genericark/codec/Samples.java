@@ -1,5 +1,6 @@
 package io.genericark.codec;
 
+import io.genericark.core.Command;
 import io.genericark.core.Message;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -96,6 +97,8 @@ final class Samples {
             return 42;
         } else if (plain == Message.class) {
             return Message.of("{} and {}", value(String.class, level), 42);
+        } else if (plain == Command.class) {
+            return full(Command.Report.class, level);
         } else if (plain.isEnum()) {
             return constants(plain, level).getLast();
         }

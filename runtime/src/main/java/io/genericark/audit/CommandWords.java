@@ -97,7 +97,8 @@ public final class CommandWords {
                     Command.ReportBlocked _,
                     Command.GiveUp _,
                     Command.Released _,
-                    Command.Stable _ -> "";
+                    Command.Stable _,
+                    Command.Batch _ -> "";
         };
     }
 

@@ -1,14 +1,22 @@
 package io.genericark.node;
 
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.Command;
 import io.genericark.core.Severity;
+import io.genericark.core.node.Backlog;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeMachine;
 import io.genericark.core.node.NodeView;
+import io.genericark.core.node.ReportBatches;
 import io.genericark.core.node.StepResult;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one thread of a node that decides and acts: event in, step, effects out, in order.
@@ -21,6 +29,7 @@ public final class NodeLoop {
     private static final long STANDSTILL_MILLIS = 1_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final int BATCH_LEVEL = FormatLevels.of(new Command.Batch(List.of()));
 
     private final ClockLead clockLead;
     private final Ports.Clocks clocks;
@@ -30,6 +39,7 @@ public final class NodeLoop {
     private final Ports.Hands hands;
     private final Ports.Host host;
     private final LinkedBlockingQueue<NodeEvent> events = new LinkedBlockingQueue<>();
+    private final Queue<NodeEvent> backlog = new ArrayDeque<>();
     private volatile NodeView view;
     private long wakeAtNanos;
     private long wokeNanos;
@@ -101,7 +111,7 @@ public final class NodeLoop {
     private NodeEvent nextEvent() throws InterruptedException {
         var now = clocks.bootNanos();
         var wait = Math.max(wakeAtNanos, now) - now;
-        var event = events.poll(wait, TimeUnit.NANOSECONDS);
+        var event = poll(wait);
         var woke = clocks.bootNanos();
         var overslept = Math.max(0, woke - now - wait);
         noteStandstill((now - wokeNanos + overslept) / NANOS_PER_MILLI);
@@ -109,12 +119,21 @@ public final class NodeLoop {
         return event == null ? new NodeEvent.Woke() : event;
     }
 
+    private @Nullable NodeEvent poll(long waitNanos) throws InterruptedException {
+        if (backlog.isEmpty()) {
+            var waiting = new ArrayList<NodeEvent>();
+            events.drainTo(waiting);
+            backlog.addAll(Backlog.merged(waiting));
+        }
+        return backlog.isEmpty() ? events.poll(waitNanos, TimeUnit.NANOSECONDS) : backlog.remove();
+    }
+
     private void noteStandstill(long lateMillis) {
         if (lateMillis > STANDSTILL_MILLIS) {
             host.note(
                     Severity.WARNING,
-                    "this node was paused for " + lateMillis + " ms: its process was stopped, swapped out, waited for"
-                            + " the disk, or got no CPU time");
+                    "this node was paused for " + lateMillis + " ms: its process was stopped or swapped out, waited"
+                            + " for the disk, or got no CPU time");
         }
     }
 
@@ -126,7 +145,8 @@ public final class NodeLoop {
     private void take(StepResult next) {
         view = next.view();
         wakeAtNanos = next.wakeAtNanos();
-        perform(next.effects());
+        var readsBatches = view.cluster().formatLevel() >= BATCH_LEVEL;
+        perform(readsBatches ? ReportBatches.of(next.effects(), ReportBatches.FEWEST) : next.effects());
     }
 
     private void perform(List<Effect> effects) {

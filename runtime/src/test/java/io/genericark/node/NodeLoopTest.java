@@ -2,11 +2,13 @@ package io.genericark.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.ClusterMachine;
 import io.genericark.core.ClusterState;
 import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeRole;
+import io.genericark.core.Resource;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.StoreVote;
@@ -27,17 +29,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A loop on the test's thread, whose clocks show the listed times, and which ends when the node releases everything.
  */
 class NodeLoopTest {
     private static final long CONFIGURED_JUMP_MILLIS = 1_000;
+    private static final NodeId SELF = new NodeId("node-a");
 
     private final Surroundings around = new Surroundings();
 
@@ -67,31 +71,66 @@ class NodeLoopTest {
                 .hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, Released, 10", "5, Batch, 1"})
+    @Timeout(60)
+    void manyReportsAreOneEntryOnlyIfAllNodesReadThat(int formatLevel, String kind, int entries) {
+        var state = joined(formatLevel);
+        for (var number = 0; number < 10; number++) {
+            var tag = new Tag("service-" + number);
+            state = apply(state, new Command.CreateResource(Resource.of(tag, "kit", "id", new TreeMap<>())));
+            state = apply(apply(state, new Command.Restore(tag, SELF)), new Command.Remove(tag));
+        }
+        around.wallMillis.addAll(List.of(0L, 0L, 60_000L));
+        var loop = around.loop();
+        loop.post(new NodeEvent.StateApplied(state));
+
+        loop.run();
+
+        assertThat(around.proposed)
+                .filteredOn(command -> command instanceof Command.Released || command instanceof Command.Batch)
+                .extracting(command -> command.getClass().getSimpleName())
+                .containsOnly(kind)
+                .hasSize(entries);
+    }
+
+    private static ClusterState joined(int formatLevel) {
+        var members = new TreeMap<NodeId, NodeRole>();
+        List.of(SELF, new NodeId("node-b"), new NodeId("node-c")).forEach(id -> members.put(id, NodeRole.VOTER));
+        var formed = apply(ClusterState.EMPTY, new Command.Form("test", Timing.DEFAULT, members, 0, formatLevel));
+        return apply(formed, new Command.Join(SELF, 1));
+    }
+
+    private static ClusterState apply(ClusterState state, Command command) {
+        return ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0))
+                .state();
+    }
+
     /** Holds a lease forever, and neither hears nor sends anything. */
     private static final class Surroundings implements Ports.Clocks, Ports.Paths, Ports.Store, Ports.Hands, Ports.Host {
         final Deque<Long> wallMillis = new ArrayDeque<>();
         final List<String> letGo = new ArrayList<>();
         final List<String> notes = new ArrayList<>();
+        final List<Command> proposed = new ArrayList<>();
         long pauseAtNextHeartbeatNanos;
         private long bootNanos;
         private NodeLoop loop = loop();
 
         NodeLoop loop() {
-            loop = new NodeLoop(holding(), CONFIGURED_JUMP_MILLIS, this, this, command -> {}, this, this, this);
+            loop = new NodeLoop(holding(), CONFIGURED_JUMP_MILLIS, this, this, proposed::add, this, this, this);
             return loop;
         }
 
         private static StepResult holding() {
-            var self = new NodeId("node-a");
-            var view = NodeView.started(self, 1, Timing.DEFAULT, QuorumLoss.RELEASE, Safeguard.ALL, 0)
+            var view = NodeView.started(SELF, 1, Timing.DEFAULT, QuorumLoss.RELEASE, Safeguard.ALL, 0)
                     .view();
             var lease = view.lease();
             return new StepResult(
                     new NodeView(
-                            self,
+                            SELF,
                             1,
                             view.timing(),
-                            joined(self),
+                            joined(FormatLevels.OLDEST),
                             Activity.HOLDING,
                             "",
                             1,
@@ -116,22 +155,6 @@ class NodeLoopTest {
                             view.safeguards()),
                     List.of(),
                     0);
-        }
-
-        private static ClusterState joined(NodeId self) {
-            var form = new Command.Form(
-                    "test",
-                    Timing.DEFAULT,
-                    new TreeMap<>(Map.of(
-                            self,
-                            NodeRole.VOTER,
-                            new NodeId("node-b"),
-                            NodeRole.VOTER,
-                            new NodeId("node-c"),
-                            NodeRole.VOTER)));
-            var formed = ClusterMachine.apply(ClusterState.EMPTY, 1, new Submission(form, "test", 0));
-            var join = new Submission(new Command.Join(self, 1), "test", 0);
-            return ClusterMachine.apply(formed.state(), 2, join).state();
         }
 
         @Override

@@ -12,12 +12,17 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.Submission;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
+import io.genericark.core.history.AppliedCommand;
+import io.genericark.core.history.HistoryMachine;
+import io.genericark.core.history.OpenOperations;
 import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Backlog;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeMachine;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.node.ReportBatches;
 import io.genericark.core.node.StepResult;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
@@ -37,6 +42,7 @@ public final class CoreScale {
 
     private final Deque<NodeEvent> events = new ArrayDeque<>();
     private ClusterState state = ClusterState.EMPTY;
+    private OpenOperations history = OpenOperations.NONE;
     private NodeView view;
     private long commands;
     private long logBytes;
@@ -67,7 +73,7 @@ public final class CoreScale {
 
     public static void main(String[] args) {
         median(3, 100); // warms the JVM up
-        System.out.println("| nodes | resources | decide a loss, ms | apply a report, ms | one step of a node, ms"
+        System.out.println("| nodes | resources | decide a loss, ms | apply a log entry, ms | one step of a node, ms"
                 + " | whole takeover, ms | its log, kB | snapshot, kB |");
         System.out.println("|---|---|---|---|---|---|---|---|");
         for (var size : new int[][] {{3, 10}, {3, 100}, {5, 100}, {9, 100}, {3, 1_000}}) {
@@ -119,13 +125,15 @@ public final class CoreScale {
     /** The clock of the successor stands still, so one acknowledged round gives it a lease for the whole trial. */
     private void settle() {
         while (!events.isEmpty()) {
-            take(NodeMachine.step(view, events.remove(), 0));
+            var backlog = Backlog.merged(events);
+            events.clear();
+            backlog.forEach(event -> take(NodeMachine.step(view, event, 0)));
         }
     }
 
     private void take(StepResult next) {
         view = next.view();
-        for (var effect : next.effects()) {
+        for (var effect : ReportBatches.of(next.effects(), ReportBatches.FEWEST)) {
             if (effect instanceof Effect.LetGo letGo) {
                 events.add(new NodeEvent.LetGoFinished(letGo.number(), ActionResult.OK));
             } else if (effect instanceof Effect.SendHeartbeat heartbeat) {
@@ -142,7 +150,10 @@ public final class CoreScale {
     private void apply(Command command) {
         var submission = new Submission(command, SUCCESSOR.value(), 0);
         var began = cpuNanos();
-        state = ClusterMachine.apply(state, state.index() + 1, submission).state();
+        var result = ClusterMachine.apply(state, state.index() + 1, submission);
+        history = HistoryMachine.apply(history, new AppliedCommand(state, submission, result))
+                .open();
+        state = result.state();
         applyNanos += cpuNanos() - began;
         commands++;
         logBytes += Codec.encode(submission).length;

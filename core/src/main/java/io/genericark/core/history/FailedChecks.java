@@ -9,7 +9,13 @@ final class FailedChecks {
     private FailedChecks() {}
 
     static void note(HistoryStep step) {
-        if (step.applied.submission().command() instanceof Command.Report report) {
+        note(step, step.applied.submission().command());
+    }
+
+    private static void note(HistoryStep step, Command command) {
+        if (command instanceof Command.Batch batch) {
+            batch.commands().forEach(each -> note(step, each));
+        } else if (command instanceof Command.Report report) {
             var status = step.applied.after().statusOf(report.tag(), report.node());
             if (status.state().inService() && FailedCheck.isNoted(status.note())) {
                 var before = step.failedChecks.getOrDefault(report.tag(), Steps.NONE);

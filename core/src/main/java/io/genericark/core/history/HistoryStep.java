@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The operations while one command is derived. Lives inside one call of {@link HistoryMachine}. */
@@ -19,9 +18,7 @@ final class HistoryStep {
     final AppliedCommand applied;
     final OpenOperations before;
     final SortedMap<Tag, Steps> failedChecks;
-
-    /** Those that no hierarchy and no node of the new state has continued yet. */
-    private final List<Operation> left;
+    final UnclaimedOperations unclaimed;
 
     private final List<Operation> open = new ArrayList<>();
     private final List<Operation> ended = new ArrayList<>();
@@ -33,7 +30,7 @@ final class HistoryStep {
     HistoryStep(OpenOperations before, AppliedCommand applied) {
         this.before = before;
         this.applied = applied;
-        left = new ArrayList<>(before.operations());
+        unclaimed = new UnclaimedOperations(before.operations());
         failedChecks = new TreeMap<>(before.failedChecks());
         var changes = applied.changes();
         change = changes.isEmpty() ? null : change(changes);
@@ -101,21 +98,6 @@ final class HistoryStep {
                 steps);
     }
 
-    /** The one that goes on, which the caller continues or ends; null when there is none. */
-    @Nullable
-    Operation take(Predicate<Operation> which) {
-        return take(left, which);
-    }
-
-    /** Removes and returns the first of these; null when there is none. */
-    static @Nullable Operation take(List<Operation> left, Predicate<Operation> which) {
-        var found = left.stream().filter(which).findFirst().orElse(null);
-        if (found != null) {
-            left.remove(found);
-        }
-        return found;
-    }
-
     void put(Operation operation, OperationResult result) {
         var now = operation.at(applied.atMillis(), result);
         (result.isOpen() ? open : ended).add(now);
@@ -129,7 +111,10 @@ final class HistoryStep {
     }
 
     HistoryUpdate update() {
-        left.forEach(gone -> ended.add(gone.plus(applied.changes()).at(applied.atMillis(), OperationResult.REPLACED)));
+        unclaimed
+                .rest()
+                .forEach(gone ->
+                        ended.add(gone.plus(applied.changes()).at(applied.atMillis(), OperationResult.REPLACED)));
         if (change != null) {
             ended.add(change);
         }

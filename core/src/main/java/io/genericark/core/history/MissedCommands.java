@@ -19,20 +19,20 @@ import java.util.TreeSet;
  */
 final class MissedCommands {
     private final ClusterState state;
-    private final List<Operation> left;
+    private final UnclaimedOperations unclaimed;
     private final List<Operation> open = new ArrayList<>();
     private int begun;
 
     private MissedCommands(OpenOperations known, ClusterState state) {
         this.state = state;
-        left = new ArrayList<>(known.operations());
+        unclaimed = new UnclaimedOperations(known.operations());
     }
 
     static HistoryUpdate resume(OpenOperations known, ClusterState state, long atMillis) {
         var missed = new MissedCommands(known, state);
         missed.nodes();
         missed.hierarchies();
-        var ended = missed.left.stream()
+        var ended = missed.unclaimed.rest().stream()
                 .map(operation -> operation.at(operation.endMillis(), OperationResult.UNKNOWN))
                 .toList();
         return new HistoryUpdate(
@@ -42,7 +42,7 @@ final class MissedCommands {
     private void nodes() {
         for (var node : state.nodes().values()) {
             if (NodeOperations.isUnsettled(node)) {
-                var known = HistoryStep.take(left, operation -> operation.isAbout(node.id()));
+                var known = unclaimed.claim(node.id());
                 open.add(
                         known != null
                                 ? known
@@ -61,7 +61,7 @@ final class MissedCommands {
         for (var hierarchy : Hierarchies.all(state)) {
             if (!ServiceOperations.isAsWanted(state, hierarchy)) {
                 var now = state.placementOf(hierarchy.key());
-                var known = HistoryStep.take(left, operation -> operation.isAbout(hierarchy));
+                var known = unclaimed.claim(hierarchy);
                 var operation = ServiceOperations.placed(known != null ? known : begun(hierarchy), hierarchy, now);
                 open.add(operation.at(operation.endMillis(), ServiceOperations.result(now)));
             }

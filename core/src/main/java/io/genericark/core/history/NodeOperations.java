@@ -28,7 +28,7 @@ final class NodeOperations {
     }
 
     private static void derive(HistoryStep step, ClusterNode before, ClusterNode now) {
-        var ongoing = step.take(operation -> operation.isAbout(now.id()));
+        var ongoing = step.unclaimed.claim(now.id());
         var changed = before.presence() != now.presence() || before.incarnation() != now.incarnation();
         var unsettled = isUnsettled(now);
         if (ongoing == null && !changed && !unsettled) {

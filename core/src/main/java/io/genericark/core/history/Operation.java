@@ -1,7 +1,6 @@
 package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -54,10 +53,6 @@ public record Operation(
         return with(kind, tags, route, by, endMillis, result, times, new Steps(needed, leftOut));
     }
 
-    boolean isAbout(Hierarchy hierarchy) {
-        return !kind.isOfNode() && !Collections.disjoint(tags, hierarchy.members());
-    }
-
     boolean isAbout(NodeId node) {
         return kind.isOfNode() && route.nodes().contains(node);
     }
@@ -75,7 +70,7 @@ public record Operation(
     }
 
     Operation plus(List<ClusterEvent> events) {
-        return with(kind, tags, route, by, endMillis, result, times, steps.plus(events));
+        return events.isEmpty() ? this : with(kind, tags, route, by, endMillis, result, times, steps.plus(events));
     }
 
     /** Its state at this time. */

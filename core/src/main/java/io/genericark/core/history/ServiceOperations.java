@@ -42,7 +42,7 @@ final class ServiceOperations {
 
     private static void derive(HistoryStep step, Hierarchy hierarchy) {
         var request = ServiceRequest.of(step.applied.submission().command(), hierarchy);
-        var ongoing = step.take(operation -> operation.isAbout(hierarchy));
+        var ongoing = step.unclaimed.claim(hierarchy);
         if (ongoing != null && request != null && request.isNew(step.applied.before())) {
             step.put(ongoing.plus(step.applied.changes()), OperationResult.REPLACED);
             ongoing = null;

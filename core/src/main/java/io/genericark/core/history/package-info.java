@@ -25,6 +25,7 @@
  * <tr><td>{@link OpenOperations}    <td>What the next command may continue.
  * <tr><td>{@link HistoryUpdate}     <td>What goes on after a command, and what it ended.
  * <tr><td>{@link HistoryStep}       <td>Holds the operations while one command is derived.
+ * <tr><td>{@link UnclaimedOperations}<td>Finds the open operation of a hierarchy or a node.
  * <tr><td>{@link NodeOperations}    <td>Derives those of nodes.
  * <tr><td>{@link ServiceOperations} <td>Derives those of hierarchies.
  * <tr><td>{@link ServiceRequest}    <td>What an operator asked for a hierarchy.

@@ -4,6 +4,9 @@ import io.genericark.core.Action;
 import io.genericark.core.Resource;
 import io.genericark.core.ResourceState;
 import io.genericark.core.ResourceStatus;
+import java.util.HashMap;
+import java.util.List;
+import java.util.TreeMap;
 
 /**
  * What the outcome of an action means for its resource.
@@ -32,14 +35,18 @@ import io.genericark.core.ResourceStatus;
 final class ActionOutcomes {
     private ActionOutcomes() {}
 
-    static void finished(NodeStep step, NodeEvent.ActionFinished e) {
-        for (var entry : new java.util.TreeMap<>(step.locals).entrySet()) {
-            var running = entry.getValue().running();
-            var resource = step.cluster.resources().get(entry.getKey());
-            if (running != null && running.actionId() == e.actionId() && resource != null) {
-                step.locals.put(entry.getKey(), after(step, resource, entry.getValue(), running.action(), e.result()));
+    static void finished(NodeStep step, List<NodeEvent.ActionFinished> answers) {
+        var results = new HashMap<Long, ActionResult>();
+        answers.forEach(answer -> results.putIfAbsent(answer.actionId(), answer.result()));
+        step.locals.replaceAll((tag, local) -> {
+            var running = local.running();
+            if (running == null) {
+                return local;
             }
-        }
+            var result = results.get(running.actionId());
+            var resource = result == null ? null : step.cluster.resources().get(tag);
+            return result == null || resource == null ? local : after(step, resource, local, running.action(), result);
+        });
     }
 
     private static LocalResource after(
@@ -177,7 +184,7 @@ final class ActionOutcomes {
     }
 
     static void kitHostDied(NodeStep step, String reason) {
-        for (var entry : new java.util.TreeMap<>(step.locals).entrySet()) {
+        for (var entry : new TreeMap<>(step.locals).entrySet()) {
             var running = entry.getValue().running();
             var resource = step.cluster.resources().get(entry.getKey());
             if (running != null && resource != null) {

@@ -4,6 +4,7 @@ import io.genericark.core.ClusterState;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Applies an event to the view; {@link NodeMachine} then decides what to do. Events that end the lease release all resources at once. */
 final class EventHandler {
@@ -17,7 +18,8 @@ final class EventHandler {
             case NodeEvent.AckReceived e -> acknowledged(step, e);
             case NodeEvent.NackReceived e -> notAcknowledged(step, e);
             case NodeEvent.LastWillReceived e -> FailureDetector.lastWill(step, e);
-            case NodeEvent.ActionFinished e -> ActionOutcomes.finished(step, e);
+            case NodeEvent.ActionFinished e -> ActionOutcomes.finished(step, List.of(e));
+            case NodeEvent.ActionsFinished e -> ActionOutcomes.finished(step, e.all());
             case NodeEvent.ProcessExited e ->
                 step.locals.computeIfPresent(e.tag(), (_, local) -> local.withCheckDue(step.now));
             case NodeEvent.RepairRequested e -> ResourceReconciler.requestRepair(step, e.tag());

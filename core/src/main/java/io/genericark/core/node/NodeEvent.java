@@ -8,6 +8,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.StoreVote;
 import io.genericark.core.Tag;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -36,6 +37,13 @@ public sealed interface NodeEvent {
     record LastWillReceived(NodeId from, long incarnation) implements NodeEvent {}
 
     record ActionFinished(long actionId, ActionResult result) implements NodeEvent {}
+
+    /** Several at once, from a {@link Backlog}. */
+    record ActionsFinished(List<ActionFinished> all) implements NodeEvent {
+        public ActionsFinished {
+            all = List.copyOf(all);
+        }
+    }
 
     /** A main process of the resource has exited. That is a reason to check it, not a failure. */
     record ProcessExited(Tag tag) implements NodeEvent {}

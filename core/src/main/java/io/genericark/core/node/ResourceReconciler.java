@@ -14,6 +14,7 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.UnprotectedServices;
+import java.util.List;
 
 /** Brings the hierarchies that this node owns to their desired state: children are restored first, parents are removed first. */
 final class ResourceReconciler {
@@ -75,10 +76,8 @@ final class ResourceReconciler {
         if (step.now >= running.deadlineNanos() + GRACE_NANOS) {
             var why = "the kit-host did not end " + running.action().word() + " of " + tag + " at its deadline";
             step.emit(new Effect.ReplaceKitHost(why));
-            ActionOutcomes.finished(
-                    step,
-                    new NodeEvent.ActionFinished(
-                            running.actionId(), ActionResult.of(ActionResult.Outcome.TIMED_OUT, why)));
+            var result = ActionResult.of(ActionResult.Outcome.TIMED_OUT, why);
+            ActionOutcomes.finished(step, List.of(new NodeEvent.ActionFinished(running.actionId(), result)));
         } else if (!wanted && running.action() != Action.REMOVE && running.pending() == LocalResource.Pending.WORKING) {
             step.locals.put(tag, step.local(tag).cancelling());
             step.emit(new Effect.CancelAction(running.actionId()));

@@ -11,6 +11,8 @@
  * <tr><th colspan="2">Machine
  * <tr><td>{@link NodeMachine}       <td>Computes the next view and its effects from a view, an event and the time.
  * <tr><td>{@link EventHandler}      <td>Applies an event to the view.
+ * <tr><td>{@link Backlog}           <td>Merges waiting events, so that a node that is behind needs fewer steps.
+ * <tr><td>{@link ReportBatches}     <td>Puts the reports of one step into few log entries.
  * <tr><td>{@link NodeStep}          <td>Holds the mutable view during one step.
  * <tr><td>{@link WakeUpTime}        <td>Computes the latest time for the next step.
  *

@@ -37,12 +37,14 @@ final class Mutation {
             var world = new World(plan(removed, seed), kept, trace);
             world.fencing = removed == Safeguard.TAKEOVER_AFTER_FENCING ? FencingMode.BEFORE : null;
             world.wills = removed == Safeguard.WILL_AFTER_RELEASE || removed == Safeguard.WILL_NAMES_INCARNATION;
+            world.backlogs = false;
             world.replicated = ReplicatedDisk.SAFEGUARDS.contains(removed);
             return world;
         }
         var world = new World(plan(removed, seed), StoreMutation.store(removed), kept, trace);
         world.fencing = null;
         world.wills = false;
+        world.backlogs = false;
         world.replicated = false;
         world.silent.none(); // it may take longer to settle than a run lasts
         return world;

@@ -4,10 +4,12 @@ import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
+import io.genericark.core.node.Backlog;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeMachine;
 import io.genericark.core.node.NodeView;
+import io.genericark.core.node.ReportBatches;
 import io.genericark.core.node.StepResult;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.List;
 /** The node process of one machine: feeds events to the real core, and performs its effects in order. */
 final class NodeProcess {
     private static final int NEVER = Integer.MAX_VALUE;
+    private static final long BEHIND_NANOS = 15_000_000;
     private final Machine machine;
     private final World world;
     private final NodeId self;
@@ -79,6 +82,11 @@ final class NodeProcess {
     void receive(NodeEvent event) {
         if (paused || !machine.runs()) {
             inbox.add(event);
+        } else if (world.backlogs && (!inbox.isEmpty() || event instanceof NodeEvent.ActionFinished)) {
+            if (inbox.isEmpty()) {
+                world.agenda.in(BEHIND_NANOS, this::catchUp);
+            }
+            inbox.add(event);
         } else {
             step(event);
         }
@@ -99,6 +107,11 @@ final class NodeProcess {
     }
 
     void catchUp() {
+        if (world.backlogs) {
+            var merged = Backlog.merged(inbox);
+            inbox.clear();
+            inbox.addAll(merged);
+        }
         while (!inbox.isEmpty() && isMine() && !paused && machine.runs()) {
             step(inbox.removeFirst());
         }
@@ -127,7 +140,7 @@ final class NodeProcess {
         }
         trace(event, next);
         world.invariants.forEach(i -> i.stepped(world, machine, next));
-        perform(next.effects());
+        perform(world.backlogs ? ReportBatches.of(next.effects(), 2) : next.effects()); // there are few resources
         wakeAt(next.wakeAtNanos());
     }
 

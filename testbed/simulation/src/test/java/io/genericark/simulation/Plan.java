@@ -78,6 +78,9 @@ record Plan(
     /** The same for last wills. */
     static final long WILLS = 0x77696C6C;
 
+    /** The same for nodes that fall behind. */
+    static final long BACKLOGS = 0x6261636B;
+
     /** The same for upgrades. */
     static final long UPGRADES = 0x7570;
 

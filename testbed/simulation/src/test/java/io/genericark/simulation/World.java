@@ -58,6 +58,9 @@ final class World {
     /** Whether guards send last wills: they do not before a rolling upgrade is finished. */
     boolean wills;
 
+    /** Whether nodes fall behind after each answer of a kit, merge what waits, and send their reports in batches. */
+    boolean backlogs;
+
     /** Whether one resource has a {@link ReplicatedDisk}. */
     boolean replicated;
 
@@ -113,6 +116,7 @@ final class World {
         silent = new SilentResource(this);
         fencing = PowerSwitch.mode(plan.seed());
         wills = new Chance(plan.seed() ^ Plan.WILLS).happens(0.6);
+        backlogs = new Chance(plan.seed() ^ Plan.BACKLOGS).happens(0.5);
         replicated = ReplicatedDisk.isIn(plan.seed());
         quorumLoss = safeguards.containsAll(Safeguard.ALL) && new Chance(~plan.seed()).happens(0.2)
                 ? QuorumLoss.REMOVE

@@ -1,0 +1,47 @@
+package io.genericark.core.node;
+
+import io.genericark.core.BatchCommands;
+import io.genericark.core.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Puts the reports of one step into few log entries, since every node visits every resource for each entry. */
+public final class ReportBatches {
+    /** Fewer reports than this cost little, and stay entries of their own. */
+    public static final int FEWEST = 8;
+
+    /** Of the commands as text. Even if JSON escapes every character, the entry stays below the limit of the log. */
+    private static final int LONGEST = 32_000;
+
+    private ReportBatches() {}
+
+    /** The same effects. If there are that many reports among them, those come last, in their order, in batches. */
+    public static List<Effect> of(List<Effect> effects, int fewest) {
+        var result = new ArrayList<Effect>();
+        var reports = new ArrayList<Command>();
+        for (var effect : effects) {
+            if (effect instanceof Effect.Propose(Command command) && BatchCommands.includes(command)) {
+                reports.add(command);
+            } else {
+                result.add(effect);
+            }
+        }
+        if (reports.size() < fewest) {
+            return effects;
+        }
+        var batch = new ArrayList<Command>();
+        var length = 0;
+        for (var report : reports) {
+            var more = report.toString().length();
+            if (length + more > LONGEST && !batch.isEmpty()) {
+                result.add(new Effect.Propose(new Command.Batch(batch)));
+                batch.clear();
+                length = 0;
+            }
+            batch.add(report);
+            length += more;
+        }
+        result.add(new Effect.Propose(new Command.Batch(batch)));
+        return result;
+    }
+}
