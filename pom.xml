@@ -347,6 +347,7 @@
         <ark.left.out>nothing</ark.left.out>
       </properties>
       <modules>
+        <module>testbed/interleavings</module>
         <module>packages</module>
       </modules>
     </profile>

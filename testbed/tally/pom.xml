@@ -61,6 +61,7 @@
     <profile>
       <id>full</id>
       <dependencies>
+        <dependency><groupId>io.genericark</groupId><artifactId>interleavings</artifactId><version>${project.version}</version><type>pom</type></dependency>
         <dependency><groupId>io.genericark</groupId><artifactId>packages</artifactId><version>${project.version}</version><type>pom</type></dependency>
       </dependencies>
     </profile>
