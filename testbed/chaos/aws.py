@@ -38,6 +38,9 @@ class SimulatedAws:
     def tables(self) -> list[str]:
         return sorted(self._vpc["routeTables"].values())
 
+    def create_table(self) -> str:
+        return str(re.findall(r"rtb-\w+", self._ec2("CreateRouteTable", {"VpcId": self._vpc["vpc"]}))[0])
+
     def vip_holders(self) -> set[str]:
         """The nodes that get a packet for the VIP, from any subnet."""
         packets = (json.loads(self._ask("GET", f"/_sim/packet?region={REGION}&subnet={subnet}&to={VIP}")) for subnet in self._vpc["subnets"].values())

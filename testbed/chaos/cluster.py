@@ -134,6 +134,16 @@ class Cluster:
     def serving(self) -> dict[str, str]:
         return {tag: write.node for tag, write in self.last_writes().items() if time.monotonic() - write.at < 1}
 
+    def await_owner(self, service: str) -> Machine:
+        serving: dict[str, str] = {}
+
+        def runs() -> bool:
+            serving.update(self.serving())
+            return service in serving
+
+        await_condition(f"{service} to run", runs, PATIENCE)
+        return next(node for node in self.nodes if node.name == serving[service])
+
 
 @contextmanager
 def running_cluster(work: Path, builds: list[Path], size: int, seed: int) -> Iterator[Cluster]:

@@ -318,21 +318,10 @@ def slow_release(cluster: Cluster, victim: Machine, dice: random.Random) -> Step
         yield
 
 
-def await_owner(cluster: Cluster, service: str) -> Machine:
-    serving: dict[str, str] = {}
-
-    def runs() -> bool:
-        serving.update(cluster.serving())
-        return service in serving
-
-    await_condition(f"{service} to run", runs, PATIENCE)
-    return next(node for node in cluster.nodes if node.name == serving[service])
-
-
 @fault(alone=True)
 def unit_keeps_crashing(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """systemd would restart it for ever: the cluster has to move it."""
-    owner = await_owner(cluster, "app")
+    owner = cluster.await_owner("app")
     with owner.marked("unit-crashes"):
         owner.send("journal\0app\0", signal.SIGKILL)
         yield
@@ -342,7 +331,7 @@ def unit_keeps_crashing(cluster: Cluster, victim: Machine, dice: random.Random) 
 @fault(alone=True)
 def unit_started_on_standby(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """The cluster has to show it. That copy writes nothing, since the cluster cannot prevent it."""
-    standby = dice.choice(peers(cluster, await_owner(cluster, "app")))
+    standby = dice.choice(peers(cluster, cluster.await_owner("app")))
 
     def is_shown() -> bool:
         standby.manage_unit("start")  # again: a release in between stops it

@@ -10,6 +10,7 @@ import socket
 import struct
 import threading
 import time
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -41,6 +42,7 @@ class Switch:
         self._impairments: list[Impairment] = []
         self._delayed: list[tuple[float, str, bytes]] = []
         self._readable = select.epoll()
+        self._bytes_sent: Counter[tuple[str, str]] = Counter()
         threading.Thread(target=self._forward, daemon=True).start()
 
     def plug(self, device: str, address: str) -> None:
@@ -58,6 +60,11 @@ class Switch:
     def unplug(self, address: str) -> None:
         with self._lock:
             os.close(self._ports.pop(address))
+
+    def bytes_sent(self) -> Counter[tuple[str, str]]:
+        """So far, by source and destination, with IP headers."""
+        with self._lock:
+            return self._bytes_sent.copy()
 
     @contextmanager
     def impaired(self, *impairments: Impairment) -> Iterator[None]:
@@ -91,6 +98,7 @@ class Switch:
         if packet[0] >> 4 != 4:
             return
         source, destination = socket.inet_ntoa(packet[12:16]), socket.inet_ntoa(packet[16:20])
+        self._bytes_sent[source, destination] += len(packet)
         due = time.monotonic()
         for impairment in self._impairments:
             if impairment.applies(source, destination, packet[9]):

@@ -3,7 +3,7 @@ import unittest
 
 from evidence import reported_bugs
 from schedule import episodes
-from watcher import Pause, Write, overlaps, starts, unexplained
+from watcher import Pause, Write, longest_gap, overlaps, starts, unexplained
 
 
 def journal(*lines):
@@ -31,6 +31,10 @@ class WatcherTest(unittest.TestCase):
     def test_a_longer_release_time_explains_more_after_a_pause_but_not_before_it(self):
         found = overlaps(journal("1 db a 1 1", "2 db b 2 2", "3 db a 1 1", "13 db a 1 1", "14 db a 1 1"))
         self.assertEqual([overlap.late.at for overlap in unexplained(found, [Pause("a", 5, 10)])], [3, 14])
+
+    def test_a_gap_is_between_writes_of_one_service_on_any_nodes(self):
+        writes = journal("1 web a 1 1", "9 web a 1 1", "10 db a 2 1", "12 web b 3 12", "13 web b 3 12")
+        self.assertEqual(longest_gap(writes, "web", since=9), 3)
 
     def test_a_restart_on_the_same_node_is_a_start(self):
         self.assertEqual([write.at for write in starts(journal("1 web a 1 1", "2 web a 1 1", "3 web a 1 3"))], [1, 3])

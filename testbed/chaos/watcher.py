@@ -1,5 +1,6 @@
 """Counts owners from the journal that the services write. It asks the cluster nothing."""
 
+import itertools
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
@@ -57,6 +58,12 @@ def overlaps(journal: Iterable[Write]) -> list[Overlap]:
 
 def unexplained(found: Iterable[Overlap], pauses: Sequence[Pause]) -> list[Overlap]:
     return [overlap for overlap in found if not any(pause.explains(overlap.late) for pause in pauses)]
+
+
+def longest_gap(journal: Iterable[Write], tag: str, since: float) -> float:
+    """The longest time without a write of this service that ended after `since`."""
+    times = sorted(write.at for write in journal if write.tag == tag)
+    return max(later - earlier for earlier, later in itertools.pairwise(times) if later > since)
 
 
 def starts(journal: Iterable[Write]) -> list[Write]:
