@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * network and kits answer at once. Prints Markdown.
  */
 public final class CoreScale {
+    private static final int TRIALS = 5;
     private static final int IDLE_STEPS = 200;
     private static final NodeId OWNER = node(1);
     private static final NodeId SUCCESSOR = node(2);
@@ -92,12 +93,11 @@ public final class CoreScale {
     }
 
     private static Trial median(int nodes, int resources) {
-        var trials = resources < 1_000 ? 5 : 1;
         return Stream.generate(() -> new CoreScale(nodes, resources).takeOver())
-                .limit(trials)
+                .limit(TRIALS)
                 .sorted(Comparator.comparingLong(Trial::takeoverNanos))
                 .toList()
-                .get(trials / 2);
+                .get(TRIALS / 2);
     }
 
     private Trial takeOver() {

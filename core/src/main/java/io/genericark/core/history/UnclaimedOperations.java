@@ -5,16 +5,16 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The open operations that no hierarchy and no node of a new state has continued yet. Indexed, since a takeover opens one for each hierarchy. */
 final class UnclaimedOperations {
     private final List<Operation> all;
-    private final Map<Tag, List<Integer>> ofResources = new HashMap<>();
-    private final Map<NodeId, List<Integer>> ofNodes = new HashMap<>();
+    private final Map<Tag, List<Integer>> ofResources = new TreeMap<>();
+    private final Map<NodeId, List<Integer>> ofNodes = new TreeMap<>();
     private final BitSet unclaimed = new BitSet();
 
     UnclaimedOperations(List<Operation> all) {

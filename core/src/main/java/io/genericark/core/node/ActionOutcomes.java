@@ -4,7 +4,6 @@ import io.genericark.core.Action;
 import io.genericark.core.Resource;
 import io.genericark.core.ResourceState;
 import io.genericark.core.ResourceStatus;
-import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -36,7 +35,7 @@ final class ActionOutcomes {
     private ActionOutcomes() {}
 
     static void finished(NodeStep step, List<NodeEvent.ActionFinished> answers) {
-        var results = new HashMap<Long, ActionResult>();
+        var results = new TreeMap<Long, ActionResult>();
         answers.forEach(answer -> results.putIfAbsent(answer.actionId(), answer.result()));
         step.locals.replaceAll((tag, local) -> {
             var running = local.running();
