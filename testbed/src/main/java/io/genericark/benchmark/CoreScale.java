@@ -72,6 +72,12 @@ public final class CoreScale {
         settle();
     }
 
+    private CoreScale(CoreScale prepared) {
+        state = prepared.state;
+        history = prepared.history;
+        view = prepared.view;
+    }
+
     public static void main(String[] args) {
         median(3, 100); // warms the JVM up
         System.out.println("| nodes | resources | decide a loss, ms | apply a log entry, ms | one step of a node, ms"
@@ -93,7 +99,8 @@ public final class CoreScale {
     }
 
     private static Trial median(int nodes, int resources) {
-        return Stream.generate(() -> new CoreScale(nodes, resources).takeOver())
+        var prepared = new CoreScale(nodes, resources);
+        return Stream.generate(() -> new CoreScale(prepared).takeOver())
                 .limit(TRIALS)
                 .sorted(Comparator.comparingLong(Trial::takeoverNanos))
                 .toList()
