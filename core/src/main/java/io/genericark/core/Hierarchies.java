@@ -30,12 +30,12 @@ public final class Hierarchies {
     }
 
     /** Those that have a placement of this kind, in the same order; faster than a filter on {@link #all}. */
-    public static List<Hierarchy> placed(ClusterState state, Predicate<Placement> which) {
+    public static List<Hierarchy> withPlacement(ClusterState state, Predicate<Placement> which) {
         var found = new ArrayList<Hierarchy>();
         state.placements().forEach((key, placement) -> {
             if (which.test(placement)
                     && state.resources().containsKey(key)
-                    && of(state, key).key().equals(key)) {
+                    && graph(state).key(key).equals(key)) {
                 found.add(of(state, key));
             }
         });

@@ -43,7 +43,7 @@ final class ActionOutcomes {
                 return local;
             }
             var result = results.get(running.actionId());
-            var resource = result == null ? null : step.cluster.resources().get(tag);
+            var resource = step.cluster.resources().get(tag);
             return result == null || resource == null ? local : after(step, resource, local, running.action(), result);
         });
     }

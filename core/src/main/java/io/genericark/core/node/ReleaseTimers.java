@@ -13,8 +13,8 @@ final class ReleaseTimers {
     static void pass(NodeStep step) {
         var before = new TreeMap<>(step.releases);
         step.releases.clear();
-        for (var hierarchy :
-                Hierarchies.placed(step.cluster, p -> !p.release().awaited().isEmpty())) {
+        for (var hierarchy : Hierarchies.withPlacement(
+                step.cluster, p -> !p.release().awaited().isEmpty())) {
             var placement = step.cluster.placementOf(hierarchy.key());
             placement.release().awaited().forEach((owner, release) -> {
                 var nanos = step.timing.stretchedNanos(release.millis() * 1_000_000);

@@ -56,8 +56,8 @@ final class ResourceRemoval {
 
     /** When a hierarchy is placed here again, marks as blocked what this node, or an earlier incarnation, could not release of it. */
     static void adoptUnreleased(NodeStep step) {
-        for (var hierarchy :
-                Hierarchies.placed(step.cluster, p -> !p.release().blocked().isEmpty())) {
+        for (var hierarchy : Hierarchies.withPlacement(
+                step.cluster, p -> !p.release().blocked().isEmpty())) {
             var placement = step.cluster.placementOf(hierarchy.key());
             if (placement.isOwnedBy(step.self, step.incarnation)) {
                 placement.release().blocked().forEach((tag, why) -> {

@@ -13,7 +13,8 @@ final class RetryTimers {
     static void pass(NodeStep step) {
         var before = new TreeMap<>(step.pauses);
         step.pauses.clear();
-        for (var hierarchy : Hierarchies.placed(step.cluster, p -> !p.failedOn().isEmpty())) {
+        for (var hierarchy :
+                Hierarchies.withPlacement(step.cluster, p -> !p.failedOn().isEmpty())) {
             PlacementRetries.first(step.cluster, hierarchy).ifPresent(node -> {
                 var placement = step.cluster.placementOf(hierarchy.key());
                 var known = before.get(hierarchy.key());
