@@ -77,11 +77,21 @@ final class NodeReports {
         return new StoreReport(store == null ? text : "store " + store.place() + ": " + text, status.votes());
     }
 
-    /** A lease proves that there is a majority; without one (while joining), a known leader is the best evidence. */
-    private NodeReport.Quorum quorum() {
+    /**
+     * A lease proves that there is a majority. A node that is joining has none, and goes by the leader and the heartbeats: a node
+     * that is cut off still knows a leader until its election timeout, well after its lease has ended.
+     */
+    NodeReport.Quorum quorum() {
         var joined = view.isCurrent();
-        var reached = joined ? view.lease().runs(now) : consensus.leader().isPresent();
+        var reached = joined ? view.lease().runs(now) : consensus.leader().isPresent() && hearsMajority();
         return reached ? NodeReport.Quorum.YES : NodeReport.Quorum.NO;
+    }
+
+    private boolean hearsMajority() {
+        var heard = view.cluster().nodes().keySet().stream()
+                .filter(id -> id.equals(view.self()) || peer(id).pathsUp() > 0)
+                .count();
+        return heard + StoreStatus.of(view, now).votes() >= view.cluster().majority();
     }
 
     private NodeReport.LocalReport local(LocalResource local) {
