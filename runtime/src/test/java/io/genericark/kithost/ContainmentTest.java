@@ -79,7 +79,6 @@ class ContainmentTest {
                 Outcome.TIMED_OUT,
                 "took longer than 700 ms"),
         JS_SLEEP(Language.JAVASCRIPT, "ctx.sleep(600000);", LOADED, Outcome.TIMED_OUT, "at kit.js:2"),
-        JS_BLOCKED(Language.JAVASCRIPT, "ctx.exec(['sleep', '600']);", LOADED, Outcome.TIMED_OUT, "at kit.js:2"),
         JS_DAEMON(
                 Language.JAVASCRIPT,
                 "ctx.exec(['sh', '-c', 'sleep 600 & setsid sleep 600 &']); throw new Error('and now');",
@@ -92,6 +91,8 @@ class ContainmentTest {
                 LONG,
                 Outcome.BROKEN,
                 "ok false: at kit.js:2"),
+        // After the two above: the first child that a kit-host kills loads classes, slowly on a busy machine.
+        JS_BLOCKED(Language.JAVASCRIPT, "ctx.exec(['sleep', '600']);", LOADED, Outcome.TIMED_OUT, "at kit.js:2"),
         JS_PRINTS(Language.JAVASCRIPT, "for (;;) console.log('x'.repeat(1e6));", LOADED, Outcome.TIMED_OUT, "kit.js:2"),
         JS_IGNORES_TERM(
                 Language.JAVASCRIPT,
@@ -309,7 +310,10 @@ class ContainmentTest {
         FromHost.Finished finished = host.run(misdeed.kit(), RESTORE, tag, Map.of(), 1, misdeed.timeoutMillis);
 
         assertThat(finished.outcome()).as(finished.reason()).isEqualTo(misdeed.outcome);
-        assertThat(finished.reason()).contains(misdeed.reason()).hasSizeLessThan(3_000);
+        assertThat(finished.reason())
+                .as(() -> host.lastLinesOf(tag))
+                .contains(misdeed.reason())
+                .hasSizeLessThan(3_000);
         assertThat(host.processesOf(tag)).isEmpty();
         assertThat(bytesBelow(directory(misdeed.language.python))).isLessThan(GIBIBYTE / 4);
         assertThat(host.log.stream().filter(line -> line.tag().equals(tag))).hasSizeLessThanOrEqualTo(500);

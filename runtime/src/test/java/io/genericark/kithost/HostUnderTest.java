@@ -128,6 +128,15 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
         return unlessDead(answer);
     }
 
+    /** What the actions of a resource logged last, for the message of a failed test. */
+    String lastLinesOf(String tag) {
+        List<String> lines = log.stream()
+                .filter(line -> line.tag().equals(tag))
+                .map(FromHost.LogLine::text)
+                .toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
+    }
+
     /** Processes that some action of a resource started. */
     List<Long> processesOf(String tag) {
         List<Long> found = new ArrayList<>(MarkedProcesses.find(new Mark("ARK_TAG", tag)));

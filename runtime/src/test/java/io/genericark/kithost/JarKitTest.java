@@ -123,6 +123,7 @@ class JarKitTest {
         assertThat(finished.outcome()).isEqualTo(Outcome.TIMED_OUT);
         assertThat(finished.reason()).contains("the kit did not stop when interrupted");
         assertThat(host.death()).contains("an action could not be stopped");
+        assertThat(host.log).anyMatch(line -> line.text().matches("did not stop at .*\\.restore\\(.*"));
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,8 @@ import org.slf4j.Logger;
  * call {@link #stop}, which closes the gate and interrupts the running thread.
  */
 final class ActionRun implements HostContext {
+
+    private static final int LOGGED_FRAMES = 20;
 
     private final ActionRequest request;
     private final HostSettings settings;
@@ -93,8 +96,14 @@ final class ActionRun implements HostContext {
         return finished(answer, elapsed().toMillis());
     }
 
-    /** The result when its thread cannot be stopped. */
+    /** The result when its thread cannot be stopped. Logs where that thread is, since the process is about to exit. */
     FromHost.Finished abandoned() {
+        Thread running = thread;
+        if (running != null) {
+            Arrays.stream(running.getStackTrace())
+                    .limit(LOGGED_FRAMES)
+                    .forEach(frame -> log.warn("did not stop at {}", frame));
+        }
         Outcome cause = stopped.get();
         boolean unanswered = cause == Outcome.TIMED_OUT && isLook() && unendedCheck == Outcome.UNANSWERED;
         Outcome outcome = cause == null ? Outcome.TIMED_OUT : cause;
