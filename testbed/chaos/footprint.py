@@ -72,11 +72,12 @@ def main() -> int:
             done = (change if options.load == "changes" else make_noise)(cluster, number)
             print(done, *(f"{name}: {value}" for name, value in footprint(cluster.nodes[0]).items()), sep="; ", flush=True)
         starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
+        gap = watcher.longest_gap(cluster.journal(), "web", began)
         online = list(cluster.members(cluster.nodes[0]).values()).count("online")
     bugs = evidence.reported_bugs(evidence.merge_logs(work))
 
     passed = not starts and not bugs and online == len(cluster.nodes)
-    print("PASS" if passed else "FAIL", options.load, f"commit={commit} starts={len(starts)} online={online} bugs={len(bugs)}")
+    print("PASS" if passed else "FAIL", options.load, f"commit={commit} starts={len(starts)} longest_gap={gap:.3f}s online={online} bugs={len(bugs)}")
     return evidence.finish(work, passed=passed)
 
 
