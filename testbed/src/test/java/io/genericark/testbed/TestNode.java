@@ -31,18 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One node: {@code ark agent} in a process, its children, and its files. For one thread, but for {@link #submit}. */
 final class TestNode {
-    private static final List<String> JVM = List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-Dpolyglot.engine.WarnInterpreterOnly=false",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xlog:disable",
-            "-Xlog:all=error:stderr",
-            "-Xmx64m",
-            "-XX:MetaspaceSize=64m",
-            "-Xss512k"); // as the command ark starts it
     private static final long ANSWER_MILLIS = 60_000;
 
     private final NodeId id;
@@ -129,7 +117,8 @@ final class TestNode {
         var command = new ArrayList<String>();
         command.add(Path.of(Objects.requireNonNull(System.getProperty("java.home")), "bin", "java")
                 .toString());
-        command.addAll(JVM);
+        command.addAll(Installation.FLAGS);
+        command.addAll(Installation.NODE_FLAGS);
         distribution().filter(dist -> build.isEmpty()).ifPresent(dist -> {
             command.add("-Dark.dist=" + dist);
             command.addAll(ClassArchives.options(ClassArchives.Role.AGENT, dist));

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public record Installation(Path home, Path dist) {
     /** Flags of the launcher for every role; the same as in {@code ark}. */
-    private static final List<String> FLAGS = List.of(
+    public static final List<String> FLAGS = List.of(
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
             "-Dpolyglot.engine.WarnInterpreterOnly=false",
@@ -28,6 +28,9 @@ public record Installation(Path home, Path dist) {
             "-XX:TieredStopAtLevel=1",
             "-Xlog:disable",
             "-Xlog:all=error:stderr");
+
+    /** Those that the launcher adds for a node. */
+    public static final List<String> NODE_FLAGS = List.of("-Xmx64m", "-Xms16m", "-XX:MetaspaceSize=64m", "-Xss512k");
 
     /** As the launcher {@code ark} told this process. */
     public static Installation ofThisProcess() {

@@ -68,7 +68,7 @@ final class NodeProcess {
         var command = new ArrayList<String>();
         // a session of its own: Ctrl-C at the terminal is for the demo, not for the nodes
         command.add("setsid");
-        var options = new ArrayList<>(List.of("-Xmx64m", "-XX:MetaspaceSize=64m", "-Xss512k"));
+        var options = new ArrayList<>(Installation.NODE_FLAGS);
         options.addAll(ClassArchives.options(ClassArchives.Role.AGENT, installation.dist()));
         command.addAll(installation.command(
                 options,
