@@ -14,7 +14,7 @@ class InstallationTest {
 
     @Test
     void nodesOfTheDemoAndOfTestsGetTheMemoryThatTheLauncherGives() throws IOException {
-        var launcher = Path.of(System.getProperty("ark.root", ".."), "ark");
+        var launcher = Path.of(String.valueOf(System.getProperty("ark.root")), "ark");
         var ofTheLauncher = Files.readAllLines(launcher).stream()
                 .filter(line -> line.contains("role=agent"))
                 .flatMap(line -> JVM_OPTION.matcher(line).results())
