@@ -9,6 +9,7 @@ import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
+import io.genericark.process.Signals;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -133,6 +134,16 @@ class HaproxyKitTest extends SampleKitContract {
 
         assertThat(request.get(1, TimeUnit.MINUTES)).isTrue();
         assertThat(remove.get(1, TimeUnit.MINUTES)).isTrue();
+    }
+
+    @Test
+    void removeKillsAMasterThatDoesNotStopWithinTheGracePeriod() throws Exception {
+        kit().restore(resource());
+        Signals.process(Long.parseLong(Files.readString(pidFile).strip()), Signals.Signal.STOP);
+
+        kit().remove(resourceWith("grace", "1s"));
+
+        assertThat(((StandbyCheck) kit()).standbyCheck(resource())).isEmpty();
     }
 
     @Test

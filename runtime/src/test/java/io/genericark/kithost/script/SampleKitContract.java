@@ -59,7 +59,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
 
     /** Takes the kit of this name, run by this Python if it is in Python. */
     SampleKitContract(String name, Python python) {
-        this.kit = load(name, python);
+        this.kit = RunningClock.inRemoveOf(load(name, python));
         this.python = python;
     }
 
