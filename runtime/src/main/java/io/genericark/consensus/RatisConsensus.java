@@ -281,6 +281,11 @@ public final class RatisConsensus implements AutoCloseable {
                 progress);
     }
 
+    /** For tests that play another peer. */
+    RaftServer.Division division() {
+        return division;
+    }
+
     private RaftRole role(DivisionInfo info) {
         if (ending.hasEnded() || !info.isAlive()) {
             return RaftRole.STOPPED;
