@@ -40,7 +40,7 @@ class NginxIT {
     @Test
     void itIsServedByOneNodeAtATime() throws Exception {
         Debian.need(NGINX, "nginx-light");
-        try (var cluster = new ScriptCluster(root, "")) {
+        try (var cluster = ScriptCluster.withSample("nginx.mjs", root, "")) {
             try {
                 setUp(cluster);
                 aKilledMasterIsRecoveredOnItsNode(cluster);

@@ -61,7 +61,7 @@ class PostgresqlIT {
 
     private void protect(String python, Mode mode) throws Exception {
         try (var servers = new PostgresServers(root.resolve("postgres"), ScriptCluster.NODES);
-                var cluster = new ScriptCluster(root, "ark.kits.python = " + python + "\n")) {
+                var cluster = ScriptCluster.withSample("postgresql.py", root, "ark.kits.python = " + python + "\n")) {
             var inserts = new AcknowledgedInserts(servers);
             try {
                 setUp(cluster, servers, mode);

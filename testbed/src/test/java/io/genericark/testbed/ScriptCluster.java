@@ -13,6 +13,7 @@ import io.genericark.core.Resource;
 import io.genericark.core.ResourceState;
 import io.genericark.core.Switchback;
 import io.genericark.core.Tag;
+import io.genericark.demo.cluster.Installation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Three nodes on loopback with the scripts of this project as kits, and as many resources as a test makes. For one test;
+ * Three nodes on loopback with the script kits and the resources that a test gives them. For one test;
  * closing it ends the nodes and everything that carries their marks.
  */
 final class ScriptCluster implements AutoCloseable {
@@ -62,19 +63,23 @@ final class ScriptCluster implements AutoCloseable {
         }
     }
 
+    /** The same with one of this project's sample kits, such as {@code nginx.mjs}. */
+    static ScriptCluster withSample(String file, Path root, String settings) throws IOException {
+        var project = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
+        var scripts =
+                new Installation(project, project).withOnly(List.of(file), root).scripts();
+        return new ScriptCluster(root, "ark.scripts-dir = \"" + scripts + "\"\n" + settings);
+    }
+
     /** The lease is longer than the default: what is tested is what the kits do, and on a busy machine too. */
     private String shared(List<NodeId> listed) {
-        var scripts = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."), "scripts")
-                .toAbsolutePath()
-                .normalize();
         var list = listed.stream().map(this::entry).collect(Collectors.joining());
         return """
                 ark.cluster { name = %s, key-file = "%s" }
                 ark.timing { heartbeat = 250 ms, lease = 4 s, fence = 1 s, election { min = 1 s, max = 2 s } }
-                ark.scripts-dir = "%s"
                 ark.nodes = [
                 %s]
-                """.formatted(name, root.resolve("cluster.key"), scripts, list);
+                """.formatted(name, root.resolve("cluster.key"), list);
     }
 
     /** For its consensus and its heartbeats, two ports that no other node has, one after the other. */

@@ -84,15 +84,14 @@ final class TestNode {
     void configure(String shared) throws IOException {
         Files.createDirectories(home.resolve("scripts"));
         Files.createDirectories(home.resolve("plugins"));
-        Files.writeString(
-                home.resolve("node.conf"),
-                shared + """
+        var pythonUnlessShared = "ark.kits.python = " + (id.equals(TestCluster.B) ? "system" : "auto") + "\n";
+        Files.writeString(home.resolve("node.conf"), pythonUnlessShared + shared + """
                 ark.node { name = %s, state-dir = state, run-dir = run }
                 ark.guard.log-file = guard.log
                 ark.plugins-dir = plugins
                 ark.standby.interval = 1 s
-                ark.kits { python = %s, ocf-root = ocf, systemctl = "%s" }
-                """.formatted(id, id.equals(TestCluster.B) ? "system" : "auto", systemctl()));
+                ark.kits { ocf-root = ocf, systemctl = "%s" }
+                """.formatted(id, systemctl()));
     }
 
     /** Adds settings, which replace those before them from the next start on. */

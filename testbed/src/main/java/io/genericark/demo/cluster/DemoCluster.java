@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 public final class DemoCluster implements AutoCloseable {
     private static final Duration DEATH = Duration.ofSeconds(10);
     private static final int NEED_A_STORE = 2;
+    private static final List<String> SCRIPTS = List.of("http-echo", "demo-disk", "http-service.js");
     private static final Pattern VOTE_RESTS = Pattern.compile(": (rests|answers slowly)");
 
     private final Timeline timeline;
@@ -56,13 +57,19 @@ public final class DemoCluster implements AutoCloseable {
         void begin(DemoCluster cluster) throws IOException;
     }
 
-    private DemoCluster(List<NodeId> nodes, Way way, Installation installation, Timeline timeline, boolean hasStore)
+    /** What the nodes run; it may keep files in the directory of the cluster. */
+    private interface Program {
+        Installation in(Path directory) throws IOException;
+    }
+
+    private DemoCluster(List<NodeId> nodes, Way way, Program program, Timeline timeline, boolean hasStore)
             throws IOException {
         this.timeline = timeline;
         this.way = way;
         this.hasStore = hasStore;
         this.nodes = List.copyOf(nodes);
         directory = Files.createTempDirectory("ark-demo-");
+        var installation = program.in(directory);
         var ports = new FreePorts();
         nodes.forEach(node -> servicePorts.put(node, ports.next()));
         network = open(Network.open(nodes, ports));
@@ -91,23 +98,30 @@ public final class DemoCluster implements AutoCloseable {
 
     /**
      * Starts all nodes, creates the resources and brings them in service; returns when its clients are answered. Two nodes have a store as their
-     * third vote.
+     * third vote. Of the script kits, the nodes have only those that the scenarios use.
      */
     public static DemoCluster start(List<NodeId> nodes, Way way, Installation installation, Timeline timeline)
             throws IOException {
-        return start(nodes, way, installation, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
+        Program program = directory -> installation.withOnly(SCRIPTS, directory);
+        return start(nodes, way, program, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
+    }
+
+    /** The same with all kits of the installation, and with those that are added to it later. */
+    public static DemoCluster startWithAllKits(
+            List<NodeId> nodes, Way way, Installation installation, Timeline timeline) throws IOException {
+        return start(nodes, way, _ -> installation, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
     }
 
     /** Starts all nodes, without a store; returns when they have joined. */
     public static DemoCluster startWithoutResources(List<NodeId> nodes, Installation installation, Timeline timeline)
             throws IOException {
-        return start(nodes, Way.ROUTE_TABLE, installation, timeline, false, cluster -> {});
+        return start(nodes, Way.ROUTE_TABLE, _ -> installation, timeline, false, cluster -> {});
     }
 
     private static DemoCluster start(
-            List<NodeId> nodes, Way way, Installation installation, Timeline timeline, boolean hasStore, Service then)
+            List<NodeId> nodes, Way way, Program program, Timeline timeline, boolean hasStore, Service then)
             throws IOException {
-        var cluster = new DemoCluster(nodes, way, installation, timeline, hasStore);
+        var cluster = new DemoCluster(nodes, way, program, timeline, hasStore);
         var hook = new Thread(cluster::close, "demo-end");
         Runtime.getRuntime().addShutdownHook(hook);
         try {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,6 +65,24 @@ public record Installation(Path home, Path dist) {
     /** The same program with another home, whose scripts it runs. */
     public Installation withHome(Path other) {
         return new Installation(other, dist);
+    }
+
+    /**
+     * The same program with a new home that has copies of only these entries of {@code scripts}. To read the others, each node would start
+     * Python and JavaScript, which costs more CPU than the rest of its start.
+     */
+    public Installation withOnly(List<String> entries, Path newHome) throws IOException {
+        var smaller = withHome(newHome);
+        Files.createDirectories(smaller.scripts());
+        for (var entry : entries) {
+            try (var files = Files.walk(scripts().resolve(entry))) {
+                for (var file : files.toList()) {
+                    var copy = smaller.scripts().resolve(scripts().relativize(file));
+                    Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+                }
+            }
+        }
+        return smaller;
     }
 
     /** The class path of a node's processes and of the shell, in the order of the launcher; the demo itself has more on its own. */

@@ -56,7 +56,8 @@ public final class DemoPrompt {
                     .completer(new DemoCompleter(nodes))
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .build();
-            try (var cluster = DemoCluster.start(nodes, way, installation, new Timeline(reader::printAbove));
+            try (var cluster =
+                            DemoCluster.startWithAllKits(nodes, way, installation, new Timeline(reader::printAbove));
                     var live = new LiveLine(cluster, terminal)) {
                 live.start();
                 new DemoPrompt(terminal, reader, live, installation, cluster).serve(extra);
