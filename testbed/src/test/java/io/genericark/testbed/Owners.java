@@ -1,8 +1,10 @@
 package io.genericark.testbed;
 
 import io.genericark.process.Boottime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,6 +23,7 @@ final class Owners implements AutoCloseable {
     private static final long BETWEEN_LOOKS_NANOS = 25_000_000;
 
     private final String tag;
+    private final Set<Long> older = new HashSet<>(ProcFiles.all()); // only the watcher uses it
     private final List<Overlap> overlaps = new CopyOnWriteArrayList<>();
     private final Thread watcher = Thread.ofPlatform().name("owners").daemon().unstarted(this::watch);
     private volatile boolean closed;
@@ -32,7 +35,7 @@ final class Owners implements AutoCloseable {
         this.tag = tag;
     }
 
-    /** Begins to watch. */
+    /** Begins to watch the processes that are started from now on. */
     static Owners watching(String tag) {
         var owners = new Owners(tag);
         owners.watcher.start();
@@ -41,7 +44,7 @@ final class Owners implements AutoCloseable {
 
     /** The marks of the nodes that act now. */
     Set<String> now() {
-        return new TreeSet<>(look().values());
+        return new TreeSet<>(actingAmong(ProcFiles.marked("ARK_TAG", tag)).values());
     }
 
     /** Every time that two nodes were seen to act at once, since {@link #forget}. */
@@ -54,9 +57,9 @@ final class Owners implements AutoCloseable {
         overlaps.clear();
     }
 
-    private Map<Long, String> look() {
+    private Map<Long, String> actingAmong(List<Long> marked) {
         var seen = new TreeMap<Long, String>();
-        for (var pid : ProcFiles.marked("ARK_TAG", tag)) {
+        for (var pid : marked) {
             if (acts(pid)) {
                 ProcFiles.variable(pid, "ARK_GUARD").ifPresent(node -> seen.put(pid, node));
             }
@@ -70,7 +73,7 @@ final class Owners implements AutoCloseable {
 
     private void watch() {
         while (!closed) {
-            var seen = look();
+            var seen = actingAmong(newAndMarked());
             if (several(seen)) {
                 seen.keySet().removeIf(pid -> !acts(pid));
                 if (several(seen)) {
@@ -79,6 +82,16 @@ final class Owners implements AutoCloseable {
             }
             LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
         }
+    }
+
+    /** Cheap enough for forty looks a second: most processes of a machine are older than the cluster. */
+    private List<Long> newAndMarked() {
+        var all = ProcFiles.all();
+        older.retainAll(all); // an id that has become free may be handed out again
+        return all.stream()
+                .filter(pid -> !older.contains(pid))
+                .filter(pid -> ProcFiles.variable(pid, "ARK_TAG").equals(Optional.of(tag)))
+                .toList();
     }
 
     private static boolean several(Map<Long, String> seen) {

@@ -2,18 +2,28 @@ package io.genericark.testbed;
 
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What {@code /proc} says about processes. Stateless. A process that is gone has nothing: empty answers. */
 final class ProcFiles {
     private ProcFiles() {}
+
+    static Set<Long> all() {
+        return Arrays.stream(Objects.requireNonNull(new File("/proc").list(), "/proc cannot be listed"))
+                .filter(name -> Character.isDigit(name.charAt(0)))
+                .map(Long::valueOf)
+                .collect(Collectors.toSet());
+    }
 
     static List<Long> marked(String name, String value) {
         return MarkedProcesses.carrying(Set.of(new Mark(name, value)));
