@@ -19,15 +19,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Peers in this process, three as a rule, each with a directory, a {@link Journal} and the reasons for which it failed. */
 public final class Trio implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(60);
     static final ClusterKey KEY = ClusterKey.of("the key of the three peers in this test");
+
+    /** Its own: addresses are looked up by group, so what is left of an earlier test's peers would otherwise reach these. */
+    private final UUID group = UUID.randomUUID();
 
     private final Path root;
     private List<ConsensusSettings.Peer> peers;
@@ -139,7 +144,7 @@ public final class Trio implements AutoCloseable {
     ConsensusSettings settings(PeerId self) {
         return new ConsensusSettings(
                 "test",
-                ConsensusSettings.groupNamed("test"),
+                group,
                 added.contains(self) ? ConsensusSettings.Entry.ADDED : ConsensusSettings.Entry.VOTER,
                 self,
                 peers,
@@ -223,9 +228,15 @@ public final class Trio implements AutoCloseable {
 
     /** Waits until one running peer leads and all running peers agree on it. */
     public PeerId leader() {
-        return await().atMost(LIMIT)
-                .until(this::agreedLeader, Optional::isPresent)
-                .orElseThrow();
+        try {
+            return await().atMost(LIMIT)
+                    .until(this::agreedLeader, Optional::isPresent)
+                    .orElseThrow();
+        } catch (ConditionTimeoutException e) {
+            var views = new LinkedHashMap<PeerId, ConsensusView>();
+            running.forEach((peer, consensus) -> views.put(peer, consensus.view()));
+            throw new AssertionError("the peers agree on no leader: " + views + "; failures: " + failures, e);
+        }
     }
 
     /**
