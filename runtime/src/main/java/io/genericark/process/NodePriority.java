@@ -23,7 +23,8 @@ public final class NodePriority {
     private static final int PRIO_PROCESS = 0;
     private static final Path SELF = Path.of("/proc/self");
 
-    private static int raisedBy; // under the class
+    private static int raisedBy; // both under the class
+    private static boolean isSessionRaised;
 
     private NodePriority() {}
 
@@ -47,6 +48,7 @@ public final class NodePriority {
         Path autogroup = SELF.resolve("autogroup");
         if (self.session() == pid && Files.exists(autogroup)) {
             Files.writeString(autogroup, Integer.toString(NICE));
+            isSessionRaised = true;
         }
         return true;
     }
@@ -55,6 +57,9 @@ public final class NodePriority {
     public static synchronized Process startOrdinary(ProcessBuilder builder) throws IOException {
         if (raisedBy > 0) {
             List<String> command = new ArrayList<>(List.of("nice", "-n", Integer.toString(raisedBy)));
+            if (isSessionRaised) {
+                command.add("setsid"); // the child is no group leader, so it does not fork
+            }
             command.addAll(builder.command());
             builder.command(command);
         }

@@ -26,13 +26,19 @@ class NodePriorityTest {
     @Test
     void allThreadsAreRaisedButNoChildAndNoSharedSession() throws Exception {
         String session = session();
-        assertThat(node()).containsExactly("raised true", "threads [-15]", "child " + ordinary, "session " + session);
+        assertThat(node())
+                .containsExactly(
+                        "raised true",
+                        "threads [-15]",
+                        "child " + ordinary,
+                        "session " + session,
+                        "session of a child " + session);
     }
 
     @Test
-    void aSessionOfItsOwnIsRaisedToo() throws Exception {
+    void aSessionOfItsOwnIsRaisedTooAndChildrenLeaveIt() throws Exception {
         assumeTrue(Files.exists(AUTOGROUP), "the kernel has autogroups");
-        assertThat(node("setsid")).contains("session -15");
+        assertThat(node("setsid")).contains("session -15", "child " + ordinary, "session of a child 0");
     }
 
     @Test
@@ -58,7 +64,20 @@ class NodePriorityTest {
 
     /** The nice value of this process's autogroup. */
     private static String session() throws IOException {
-        return Files.exists(AUTOGROUP) ? Files.readString(AUTOGROUP).strip().replaceFirst(".* ", "") : "none";
+        return Files.exists(AUTOGROUP) ? lastWord(Files.readString(AUTOGROUP)) : "none";
+    }
+
+    private static String sessionOfAChild() throws IOException {
+        return Files.exists(AUTOGROUP) ? lastWord(child("cat", AUTOGROUP.toString())) : "none";
+    }
+
+    private static String child(String... command) throws IOException {
+        Process child = NodePriority.startOrdinary(new ProcessBuilder(command));
+        return child.inputReader().lines().findFirst().orElseThrow();
+    }
+
+    private static String lastWord(String line) {
+        return line.strip().replaceFirst(".* ", "");
     }
 
     static final class Node {
@@ -73,11 +92,9 @@ class NodePriorityTest {
                 }
             }
             System.out.println("threads " + values);
-            System.out.println("child "
-                    + NodePriority.startOrdinary(new ProcessBuilder("nice"))
-                            .inputReader()
-                            .readLine());
+            System.out.println("child " + child("nice"));
             System.out.println("session " + session());
+            System.out.println("session of a child " + sessionOfAChild());
         }
     }
 }
