@@ -72,7 +72,8 @@
               <excludedGroups>${ark.left.out} | alone | packages</excludedGroups>
             </configuration>
           </execution>
-          <!-- what takes all of the CPU on purpose, or must not miss a single deadline -->
+          <!-- What takes all of the CPU on purpose, or must not miss a single deadline. Also the nodes of the demo: each has a session
+               with a high priority, and while they start, the nodes of another test get too little CPU to keep their leases. -->
           <execution>
             <id>alone</id>
             <goals>
