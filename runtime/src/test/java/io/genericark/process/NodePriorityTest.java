@@ -62,7 +62,7 @@ class NodePriorityTest {
         return lines;
     }
 
-    /** The nice value of this process's autogroup. */
+    /** The nice value of this process's autogroup; empty in the default group, which has none, as in a container's first session. */
     private static String session() throws IOException {
         return Files.exists(AUTOGROUP) ? lastWord(Files.readString(AUTOGROUP)) : "none";
     }
@@ -73,7 +73,7 @@ class NodePriorityTest {
 
     private static String child(String... command) throws IOException {
         Process child = NodePriority.startOrdinary(new ProcessBuilder(command));
-        return child.inputReader().lines().findFirst().orElseThrow();
+        return child.inputReader().readAllAsString().strip();
     }
 
     private static String lastWord(String line) {
