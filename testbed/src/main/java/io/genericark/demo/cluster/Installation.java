@@ -75,6 +75,10 @@ public record Installation(Path home, Path dist) {
         var smaller = withHome(newHome);
         Files.createDirectories(smaller.scripts());
         for (var entry : entries) {
+            if (Files.notExists(scripts().resolve(entry))) {
+                throw new IOException(scripts().resolve(entry) + " is missing, and the demo needs this kit."
+                        + " Next: copy it back from the distribution, or restore it with git");
+            }
             try (var files = Files.walk(scripts().resolve(entry))) {
                 for (var file : files.toList()) {
                     var copy = smaller.scripts().resolve(scripts().relativize(file));

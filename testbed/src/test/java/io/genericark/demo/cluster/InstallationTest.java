@@ -1,6 +1,7 @@
 package io.genericark.demo.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,5 +37,14 @@ class InstallationTest {
                 .isExecutable()
                 .hasSameBinaryContentAs(whole.scripts().resolve("http-echo/restore"));
         assertThat(smaller.plugins()).isEqualTo(whole.plugins());
+    }
+
+    @Test
+    void aDeletedKitIsNamedWithWhatToDo(@TempDir Path home) {
+        var whole = new Installation(PROJECT, PROJECT.resolve("dist"));
+
+        assertThatThrownBy(() -> whole.withOnly(List.of("deleted"), home))
+                .hasMessageStartingWith(whole.scripts().resolve("deleted") + " is missing")
+                .hasMessageContaining("Next: copy it back");
     }
 }
