@@ -6,6 +6,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,6 +25,9 @@ final class HistoryStep {
     private final List<Operation> ended = new ArrayList<>();
     private int begun;
 
+    /** Where the events of each subject are in the result: a loss has events for every hierarchy, and each asks for its own. */
+    private final Map<String, List<Integer>> eventPositions = new TreeMap<>();
+
     /** The command of an operator as an operation of its own, unless another one begins or ends with it. */
     private @Nullable Operation change;
 
@@ -32,6 +36,12 @@ final class HistoryStep {
         this.applied = applied;
         unclaimed = new UnclaimedOperations(before.operations());
         failedChecks = new TreeMap<>(before.failedChecks());
+        var events = applied.result().events();
+        for (var position = 0; position < events.size(); position++) {
+            eventPositions
+                    .computeIfAbsent(events.get(position).subject(), _ -> new ArrayList<>(1))
+                    .add(position);
+        }
         var changes = applied.changes();
         change = changes.isEmpty() ? null : change(changes);
     }
@@ -105,8 +115,10 @@ final class HistoryStep {
 
     /** What the command led to for any of these resources and nodes. */
     List<ClusterEvent> events(Set<String> subjects) {
-        return applied.result().events().stream()
-                .filter(event -> subjects.contains(event.subject()))
+        return subjects.stream()
+                .flatMap(subject -> eventPositions.getOrDefault(subject, List.of()).stream())
+                .sorted()
+                .map(applied.result().events()::get)
                 .toList();
     }
 
