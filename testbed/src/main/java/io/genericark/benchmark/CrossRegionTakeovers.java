@@ -45,6 +45,9 @@ public final class CrossRegionTakeovers {
     private static final int WARMING_FAR = 25;
     private static final int WARMING_MANY = 1;
 
+    /** In each of five regions: 400 and 1,000 route tables in all. */
+    private static final List<Tables> SIZES = List.of(new Tables(76, 4), new Tables(196, 4));
+
     private final Path directory;
     private final Path kits;
     private final int trials;
@@ -66,10 +69,14 @@ public final class CrossRegionTakeovers {
         System.out.printf(
                 "%d cores, %d trials each, median / p95%n%n",
                 Runtime.getRuntime().availableProcessors(), takeovers.trials);
-        System.out.println("| takeover | route tables | writes | s | beside | wanted | the first, s | load |");
+        System.out.println(
+                "| takeover | route tables | writes | s | relative to the minimum | limit | first restore, s | load |");
         System.out.println("|---|---|---|---|---|---|---|---|");
         boolean far = takeovers.farAway();
-        boolean many = takeovers.manyTables();
+        boolean many = true;
+        for (Tables tables : SIZES) {
+            many &= takeovers.manyTables(tables);
+        }
         System.out.printf("%n%s%n", far && many ? "ok: not longer than wanted" : "TOO SLOW");
         System.exit(far && many ? 0 : 1);
     }
@@ -95,11 +102,11 @@ public final class CrossRegionTakeovers {
         }
     }
 
-    private boolean manyTables() throws IOException, TrialHost.Lost, InterruptedException {
+    private boolean manyTables(Tables tables) throws IOException, TrialHost.Lost, InterruptedException {
         AwsWorld world = new AwsWorld();
-        PeeredRegions regions = new PeeredRegions(world, names(5), List.of(ELSEWHERE, HERE), new Tables(76, 4));
+        PeeredRegions regions = new PeeredRegions(world, names(5), List.of(ELSEWHERE, HERE), tables);
         try (AwsSim sim = AwsSim.start(world, AwsSimOptions.DEFAULTS.withQuota(RequestQuota.Kind.AWS))) {
-            Taken taken = measure(sim, regions, "many", WARMING_MANY, UNTIL_FULL_MILLIS);
+            Taken taken = measure(sim, regions, "many-" + regions.tables(), WARMING_MANY, UNTIL_FULL_MILLIS);
             double least = leastMillis(regions);
             double ratio = taken.warm().millis(0.5) / least;
             row(
