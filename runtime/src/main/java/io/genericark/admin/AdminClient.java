@@ -12,6 +12,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
@@ -55,21 +56,27 @@ public final class AdminClient implements AutoCloseable {
 
     /** One request, one reply. */
     public AdminReply ask(AdminRequest request) throws IOException {
-        send(request);
+        send(AdminJson.line(request));
         return next();
+    }
+
+    /** Empty if the node does not render the status, as earlier versions do not. */
+    public Optional<AdminReply.Rendered> status(AdminRequest.Status request) throws IOException {
+        send(StatusJson.line(request));
+        return StatusJson.reply(nextLine());
     }
 
     /** Streams events until {@code more} returns false, or until {@link #close}. */
     public void watch(long afterIndex, Predicate<AdminReply> more) throws IOException {
-        send(new AdminRequest.Watch(afterIndex));
+        send(AdminJson.line(new AdminRequest.Watch(afterIndex)));
         while (more.test(next())) {
             // the predicate does the work
         }
     }
 
-    private void send(AdminRequest request) throws IOException {
+    private void send(String line) throws IOException {
         try {
-            out.write(AdminJson.line(request));
+            out.write(line);
             out.write('\n');
             out.flush();
         } catch (ClosedChannelException closedHere) {
@@ -82,11 +89,15 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private AdminReply next() throws IOException {
+        return AdminJson.reply(nextLine());
+    }
+
+    private String nextLine() throws IOException {
         var line = in.readLine();
         if (line == null) {
             throw new IOException("the node closed the connection; see its log");
         }
-        return AdminJson.reply(line);
+        return line;
     }
 
     @Override

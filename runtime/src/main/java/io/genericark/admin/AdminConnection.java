@@ -97,6 +97,8 @@ final class AdminConnection implements AutoCloseable {
             write(out, new AdminReply.Failed(AdminReply.Failure.NOT_PERMITTED, why));
         } else if (request instanceof AdminRequest.Watch watch) {
             stream(watch, in, out);
+        } else if (request instanceof AdminRequest.Status status) {
+            write(out, StatusRequests.INSTALLED.answer(status, question -> service.answer(question, by)));
         } else {
             write(out, service.answer(request, by));
         }

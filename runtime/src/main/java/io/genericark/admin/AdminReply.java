@@ -22,6 +22,8 @@ import java.util.SortedSet;
 public sealed interface AdminReply {
     record Seen(ClusterState state, NodeReport node) implements AdminReply {}
 
+    record Rendered(String text, int exitCode) implements AdminReply {}
+
     record Submitted(SubmitResult outcome) implements AdminReply {}
 
     record Event(ClusterEvent event) implements AdminReply {}

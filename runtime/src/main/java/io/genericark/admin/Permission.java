@@ -29,6 +29,7 @@ enum Permission {
         return this == CHANGE
                 || switch (request) {
                     case AdminRequest.Look r -> true;
+                    case AdminRequest.Status r -> true;
                     case AdminRequest.Watch r -> true;
                     case AdminRequest.Operations r -> true;
                     case AdminRequest.OneOperation r -> true;

@@ -127,6 +127,7 @@ final class NodeAdmin implements AdminService {
                 new RequestedFencing(self, kitHosts)
                         .shutDown(keeper.state(), report.get().quorum(), node);
             case AdminRequest.FormCluster form -> form(by);
+            case AdminRequest.Status status -> failed(Failure.BAD_REQUEST, "the admin server renders the status");
             case AdminRequest.Watch watch -> failed(Failure.BAD_REQUEST, "watch is a stream");
         };
     }

@@ -82,6 +82,7 @@ final class NodeAudit {
                 "accept the rehearsal of " + accept.tags() + " on " + accept.node();
             case AdminRequest.Repair repair -> "request a repair of " + repair.tag() + " on " + repair.node();
             case AdminRequest.Look _,
+                    AdminRequest.Status _,
                     AdminRequest.Checks _,
                     AdminRequest.Rehearse _,
                     AdminRequest.Rehearsals _,
@@ -123,6 +124,7 @@ final class NodeAudit {
                         },
                         failed.text());
             case AdminReply.Seen _,
+                    AdminReply.Rendered _,
                     AdminReply.Event _,
                     AdminReply.History _,
                     AdminReply.LogLines _,

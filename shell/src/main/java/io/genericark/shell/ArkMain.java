@@ -1,6 +1,7 @@
 package io.genericark.shell;
 
 import io.genericark.shell.command.ArkCommandLine;
+import io.genericark.shell.command.QuickStatus;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.interactive.LoginShellCompleter;
 import io.genericark.shell.interactive.Shell;
@@ -28,7 +29,19 @@ public final class ArkMain {
     @SuppressWarnings("SystemExitOutsideMain") // the exit code is part of the result
     public static void main(String[] args) throws IOException {
         System.setProperty("logback.configurationFile", "io/genericark/shell/logback.xml");
+        nameSelectorProvider();
+        if (args.length == 1 && args[0].equals("status")) {
+            // nothing is left to flush, and System.exit would search the class path for a logger
+            QuickStatus.print(Machine.console(), System.getenv()).ifPresent(Runtime.getRuntime()::halt);
+        }
         System.exit(run(List.of(args)));
+    }
+
+    /** Java's default. Unless it is named, the first socket opens every jar in search of another one. */
+    private static void nameSelectorProvider() {
+        if ("Linux".equals(System.getProperty("os.name"))) {
+            System.setProperty("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
+        }
     }
 
     private static int run(List<String> args) throws IOException {

@@ -211,6 +211,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
                 yield new AdminReply.Fenced();
             }
             case AdminRequest.FormCluster form -> new AdminReply.ClusterFormed("forming a new cluster");
+            case AdminRequest.Status status -> throw new IllegalStateException("the admin server renders it");
             case AdminRequest.Watch watch -> throw new IllegalStateException("a stream");
         };
     }

@@ -244,6 +244,15 @@ final class TestNode {
         throw new IOException(reply.toString());
     }
 
+    /** The text of {@code ark status}, as the node itself renders it. */
+    String renderedStatus() throws IOException {
+        var reply = ask(new AdminRequest.Status(Integer.MAX_VALUE, "NONE", "ASCII", "ENGLISH"));
+        if (reply instanceof AdminReply.Rendered rendered) {
+            return rendered.text();
+        }
+        throw new IOException(reply.toString());
+    }
+
     /** What became of a command; an exception when nobody knows, or when no quorum was reached. */
     SubmitResult submit(Command command) throws IOException {
         var reply = ask(new AdminRequest.Submit(command, ANSWER_MILLIS));

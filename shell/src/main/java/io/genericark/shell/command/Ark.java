@@ -82,10 +82,7 @@ public final class Ark {
         this.typed = List.copyOf(typed);
         given = Optional.empty();
         var named = typed.indexOf("--socket") + 1; // a line that is being completed is not parsed
-        defaultSocket = Path.of(
-                named > 0 && named < typed.size() - 1
-                        ? typed.get(named)
-                        : environment.getOrDefault("ARK_SOCKET", DEFAULT_SOCKET));
+        defaultSocket = named > 0 && named < typed.size() - 1 ? Path.of(typed.get(named)) : socketOf(environment);
     }
 
     /** For commands that ask this node, whatever their options say. */
@@ -94,6 +91,10 @@ public final class Ark {
         typed = List.of();
         given = Optional.of(node);
         defaultSocket = Path.of(DEFAULT_SOCKET);
+    }
+
+    static Path socketOf(Map<String, String> environment) {
+        return Path.of(environment.getOrDefault("ARK_SOCKET", DEFAULT_SOCKET));
     }
 
     public Console console() {

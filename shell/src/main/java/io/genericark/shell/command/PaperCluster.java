@@ -90,6 +90,7 @@ final class PaperCluster implements NodeAccess.Transport {
             case AdminRequest.PushKit push -> new AdminReply.Submitted(apply(pushed(push)));
             case AdminRequest.Kits _, AdminRequest.OneKit _ -> kits.apply(request);
             case AdminRequest.Watch _,
+                    AdminRequest.Status _,
                     AdminRequest.Operations _,
                     AdminRequest.OneOperation _,
                     AdminRequest.ToNode _,

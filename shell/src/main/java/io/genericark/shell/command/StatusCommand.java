@@ -74,6 +74,10 @@ final class StatusCommand implements Callable<Integer> {
                 () -> before + text(look, status),
                 () -> Json.document("ark.status/1", status),
                 () -> List.of(status.health().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        return exit(status);
+    }
+
+    static Exit exit(StatusView status) {
         return status.health() == StatusView.Health.OK ? Exit.OK : Exit.DEGRADED;
     }
 

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +34,9 @@ public record Installation(Path home, Path dist) {
 
     /** Those that the launcher adds for a node. */
     public static final List<String> NODE_FLAGS = List.of("-Xmx64m", "-Xms16m", "-XX:MetaspaceSize=64m", "-Xss512k");
+
+    private static final Pattern FIRST_JARS =
+            Pattern.compile("/(core|jackson|jline|picocli|plugin-api|runtime|shell)-[^/]*$");
 
     /** As the launcher {@code ark} told this process. */
     public static Installation ofThisProcess() {
@@ -94,7 +99,9 @@ public record Installation(Path home, Path dist) {
         try (var files = Files.list(dist.resolve("lib"))) {
             return files.map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))
-                    .sorted()
+                    .sorted(Comparator.comparing(
+                                    (String jar) -> !FIRST_JARS.matcher(jar).find())
+                            .thenComparing(Comparator.naturalOrder()))
                     .collect(Collectors.joining(File.pathSeparator));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
