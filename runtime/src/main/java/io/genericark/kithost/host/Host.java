@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Host {
 
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration ENGINE_IDLE = Duration.ofSeconds(30);
 
     /** How long a stopped action may take to end before the process exits. */
     private static final Duration GRACE = Duration.ofSeconds(4);
@@ -104,8 +105,14 @@ public final class Host {
         });
     }
 
-    /** From now on checks once a second for changed scripts, and reports them when they are loaded. */
+    /** From now on checks once a second for changed scripts, and reports them when they are loaded. Stops idle script engines. */
     public void watch() {
+        Thread.ofPlatform().name("idle-engines").daemon().start(() -> {
+            while (true) {
+                LockSupport.parkNanos(ENGINE_IDLE.toNanos());
+                warmUps.stopIdleEngines();
+            }
+        });
         Thread.ofPlatform().name("watch-scripts").daemon().start(() -> {
             while (true) {
                 LockSupport.parkNanos(LOOK_EVERY.toNanos());

@@ -2,8 +2,11 @@ package io.genericark.kithost.host;
 
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
+import io.genericark.kithost.script.FunctionKit;
+import io.genericark.kithost.script.ScriptEngines;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +44,24 @@ final class WarmUps {
             var name = kit.descriptor().name();
             if (used.contains(name) && begun.add(name)) {
                 begin(kit);
+            } else if (!used.contains(name) && kit instanceof FunctionKit) {
+                begun.remove(name); // its engine may stop
             }
         }
+    }
+
+    /** Stops the script engines that no used kit needs, and that have run nothing since the last call. Blocks. */
+    void stopIdleEngines() {
+        var stopped = ScriptEngines.stopIdle(usedKits());
+        if (!stopped.isEmpty()) {
+            LOG.info("stopped the script engines that no resource needs: {}", String.join(", ", stopped));
+        }
+    }
+
+    private synchronized List<RecoveryKit> usedKits() {
+        return catalogue.kits().stream()
+                .filter(kit -> used.contains(kit.descriptor().name()))
+                .toList();
     }
 
     private void begin(RecoveryKit kit) {

@@ -111,6 +111,14 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         file.warmUp();
     }
 
+    boolean runsOn(PolyglotEngine.Language language) {
+        return switch (file) {
+            case JavaScriptFile _ -> language == PolyglotEngine.Language.JAVASCRIPT;
+            case GraalPythonFile _ -> language == PolyglotEngine.Language.PYTHON;
+            case SystemPythonFile _ -> false;
+        };
+    }
+
     @Override
     Health look(KitContext ctx, ActionProcesses processes) throws KitException {
         return health(call(KitAction.QUICK_CHECK, ctx, processes));

@@ -31,6 +31,7 @@ final class GraalPythonFile implements ScriptFile {
         this.path = path;
         this.root = root;
         this.contexts = contexts;
+        PythonContexts.SHARED.clearAtStop(idle);
     }
 
     @Override
@@ -41,9 +42,13 @@ final class GraalPythonFile implements ScriptFile {
                 kit -> kit.invokeMember("describe", Python.FUNCTION_NAMES));
     }
 
-    /** Does nothing: the context that described the file is ready, and so is a spare one. */
+    /** The context that described the file is still ready, unless the engine was stopped since. */
     @Override
-    public void warmUp() {}
+    public void warmUp() throws KitException {
+        if (idle.isEmpty()) {
+            var _ = describe();
+        }
+    }
 
     @Override
     public String call(String function, Action action) throws KitException {
@@ -56,18 +61,20 @@ final class GraalPythonFile implements ScriptFile {
 
     private String inContext(OutputStream console, PolyglotEngine.Limits limits, Function<Value, Value> use)
             throws KitException {
-        PythonContexts.Warm waiting = idle.poll();
-        PythonContexts.Warm warm = waiting == null ? contexts.take(limits.start()) : waiting;
-        boolean usable = false;
-        try {
-            String answer = warm.use(console, path, root, limits, use);
-            usable = true;
-            return Python.withoutError(answer);
-        } finally {
-            if (usable && idle.size() < IDLE_CONTEXTS) {
-                idle.push(warm);
-            } else {
-                warm.discard();
+        try (var _ = PythonContexts.SHARED.use()) {
+            PythonContexts.Warm waiting = idle.poll();
+            PythonContexts.Warm warm = waiting == null ? contexts.take(limits.start()) : waiting;
+            boolean usable = false;
+            try {
+                String answer = warm.use(console, path, root, limits, use);
+                usable = true;
+                return Python.withoutError(answer);
+            } finally {
+                if (usable && idle.size() < IDLE_CONTEXTS) {
+                    idle.push(warm);
+                } else {
+                    warm.discard();
+                }
             }
         }
     }

@@ -6,7 +6,6 @@ import io.genericark.text.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.graalvm.polyglot.Context;
@@ -26,7 +25,6 @@ final class JavaScriptFile implements ScriptFile {
     private static final Pattern LIKE_MODULE = Pattern.compile("(?m)^\\s*(export|import)\\b");
 
     private static final Source PRELUDE = internal("prelude", GuestCode.text("prelude.js"));
-    private static final AtomicBoolean WARM = new AtomicBoolean();
 
     /** Returns an object with kit and functions for both kinds. */
     private static final Source SCRIPT_MEMBERS = internal(
@@ -68,17 +66,14 @@ final class JavaScriptFile implements ScriptFile {
                 PolyglotEngine.Limits.LOADING);
     }
 
-    /** Only the engine needs to warm up, so the first file of a process does it for all. */
     @Override
     public void warmUp() throws KitException {
-        if (WARM.compareAndSet(false, true)) {
-            ProxyExecutable border = arguments -> "{}";
-            engine.runOnce(
-                    OutputStream.nullOutputStream(),
-                    jail,
-                    context -> context.eval(PRELUDE).execute(border, "{}", members(context)),
-                    PolyglotEngine.Limits.LOADING);
-        }
+        ProxyExecutable border = arguments -> "{}";
+        engine.runOnce(
+                OutputStream.nullOutputStream(),
+                jail,
+                context -> context.eval(PRELUDE).execute(border, "{}", members(context)),
+                PolyglotEngine.Limits.LOADING);
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.graalvm.polyglot.Context;
-import org.graalvm.polyglot.Engine;
 import org.graalvm.polyglot.HostAccess;
 import org.graalvm.polyglot.PolyglotException;
 
@@ -25,12 +24,12 @@ final class PolyglotEngine {
 
     private final Language language;
 
-    /** The languages; each has one GraalVM engine per process, started with the first script. */
+    /** The languages; each has one {@link SharedEngine} per process. */
     enum Language {
         JAVASCRIPT("js"),
         PYTHON("python");
 
-        private final String id;
+        final String id;
 
         Language(String id) {
             this.id = id;
@@ -42,31 +41,6 @@ final class PolyglotEngine {
                 case PYTHON -> Map.of("python.PosixModuleBackend", "java", "python.DontWriteBytecodeFlag", "true");
             };
         }
-
-        private Engine engine() {
-            return switch (this) {
-                case JAVASCRIPT -> OfJavaScript.ENGINE;
-                case PYTHON -> OfPython.ENGINE;
-            };
-        }
-
-        private Engine newEngine() {
-            return Engine.newBuilder(id)
-                    .option("engine.WarnInterpreterOnly", "false")
-                    .build();
-        }
-    }
-
-    private static final class OfJavaScript {
-        static final Engine ENGINE = Language.JAVASCRIPT.newEngine();
-
-        private OfJavaScript() {}
-    }
-
-    private static final class OfPython {
-        static final Engine ENGINE = Language.PYTHON.newEngine();
-
-        private OfPython() {}
     }
 
     /** Costs nothing until the first context is created. */
@@ -108,13 +82,15 @@ final class PolyglotEngine {
 
     /** Like {@link #run}, in a new context. */
     <T> T runOnce(OutputStream console, Jail jail, Guest<T> guest, Limits limits) throws KitException {
-        Context context = newContext(console, jail);
-        Running<T> running = start(context, guest);
-        try {
-            return running.await(limits);
-        } finally {
-            if (!running.thread.isAlive()) {
-                context.close(true);
+        try (var _ = ScriptEngines.of(language).use()) {
+            Context context = newContext(console, jail);
+            Running<T> running = start(context, guest);
+            try {
+                return running.await(limits);
+            } finally {
+                if (!running.thread.isAlive()) {
+                    context.close(true);
+                }
             }
         }
     }
@@ -181,14 +157,15 @@ final class PolyglotEngine {
     }
 
     /**
-     * Creates a context and starts its language, which is slow: the first time takes seconds on a busy machine.
+     * Creates a context and starts its language, which is slow: the first time takes seconds on a busy machine. Only during
+     * a {@link SharedEngine.Use}.
      *
      * @param console receives what the guest prints
      * @param jail the files that it can read
      */
     Context newContext(OutputStream console, Jail jail) {
         Context context = Context.newBuilder(language.id)
-                .engine(language.engine())
+                .engine(ScriptEngines.of(language).started())
                 .allowHostAccess(HostAccess.NONE)
                 .allowIO(jail.access())
                 .allowExperimentalOptions(true)

@@ -20,10 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * GraalPy contexts in which the language has started and no file is loaded yet. After the first use, a spare one is always
+ * GraalPy contexts in which the language has started and no file is loaded yet. While the engine runs, a spare one is always
  * prepared on a separate thread. Thread-safe.
  */
 final class PythonContexts {
+
+    static final SharedEngine SHARED = ScriptEngines.of(PolyglotEngine.Language.PYTHON);
 
     private static final Logger LOG = LoggerFactory.getLogger(PythonContexts.class);
     private static final Source PRELUDE = Source.newBuilder("python", GuestCode.text("prelude.py"), "prelude.py")
@@ -36,8 +38,12 @@ final class PythonContexts {
     private int making; // both guarded by this
     private int waiting;
 
+    PythonContexts() {
+        SHARED.clearAtStop(ready);
+    }
+
     /**
-     * Returns a context that is ready, and prepares another.
+     * Returns a context that is ready, and prepares another. Only during a {@link SharedEngine.Use}.
      *
      * @param timeout how long to wait if none is ready
      * @throws KitException TRANSIENT after the timeout, or when the calling thread was interrupted
@@ -67,7 +73,7 @@ final class PythonContexts {
     }
 
     private void makeOne() {
-        try {
+        try (var _ = SHARED.use()) {
             ready.add(make());
         } catch (RuntimeException e) {
             LOG.warn("Python could not be started: {}", e.toString());
