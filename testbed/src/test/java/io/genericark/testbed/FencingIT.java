@@ -9,13 +9,10 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Command;
-import io.genericark.process.Signals;
-import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,9 +47,7 @@ class FencingIT {
         Files.delete(offC);
 
         var owner = cluster.node(A);
-        var all = List.of(owner.guard().orElseThrow(), owner.kitHost().orElseThrow());
-        owner.kill();
-        all.forEach(pid -> Signals.process(pid, Signal.KILL));
+        owner.killWith(owner.guard().orElseThrow(), owner.kitHost().orElseThrow());
         eventually().until(() -> Files.exists(power.resolve("asked-" + A)));
         awaitAnswer(
                 cluster.node(B),

@@ -48,8 +48,7 @@ class NodeDeathIT {
     @Test
     void afterNodeAndKitHostTheGuardLetsGo(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
-        kill(owner.kitHost().orElseThrow());
-        owner.kill();
+        owner.killWith(owner.kitHost().orElseThrow());
         awaitLetGoAndSuccessor(cluster, owner);
         cluster.awaitToldOfDeath(A, B);
     }
@@ -57,8 +56,7 @@ class NodeDeathIT {
     @Test
     void afterNodeAndGuardTogetherTheKitHostHasEverythingReleased(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
-        kill(owner.guard().orElseThrow());
-        owner.kill();
+        owner.killWith(owner.guard().orElseThrow());
         awaitLetGoAndSuccessor(cluster, owner);
         cluster.awaitToldOfLoss(A, B);
     }

@@ -197,6 +197,15 @@ final class TestNode {
         process().destroyForcibly();
     }
 
+    /** As if all died at the same instant: the node cannot replace a helper, and no helper sees the node die. */
+    void killWith(long... helpers) {
+        signal(Signal.STOP);
+        for (var helper : helpers) {
+            Signals.process(helper, Signal.KILL);
+        }
+        kill();
+    }
+
     void signal(Signal signal) {
         Signals.process(process().pid(), signal);
     }
