@@ -8,16 +8,27 @@ from contextlib import ExitStack
 
 import evidence
 import watcher
-from cluster import SERVICES, Cluster, running_cluster
+from cluster import PATIENCE, SERVICES, Cluster, running_cluster
 from network import Impairment
 from system import add_build_option, await_condition, commit_of, isolate
+
+
+def print_advice(cluster: Cluster) -> None:
+    result = cluster.ask(cluster.nodes[0], "config timing --advise")
+    print(result.stdout + result.stderr, flush=True)
+
+
+def complete_advice(cluster: Cluster) -> dict[str, int] | None:
+    """None if a node's answer is missing: the advice then keeps the long lease, with which any run passes."""
+    advice = cluster.view(cluster.nodes[0], "config timing --advise").get("advice")
+    return advice["advised"] if advice and advice["limit"] != "UNMEASURED" else None
 
 
 def adopt_advice(cluster: Cluster, minutes: float) -> str:
     """Measures with a lease that carries every delay, then changes to the advised one."""
     time.sleep(60 * minutes)
-    print(cluster.ask(cluster.nodes[0], "config timing --advise").stdout, flush=True)
-    advised = cluster.view(cluster.nodes[0], "config timing --advise")["advice"]["advised"]
+    print_advice(cluster)
+    advised = await_condition("the measurements of all nodes", lambda: complete_advice(cluster), PATIENCE)
     timing = f"lease={advised['leaseMillis']}ms fence={advised['fenceMillis']}ms"
     cluster.insist(f"cluster set timing {timing}")
     return timing
@@ -52,7 +63,7 @@ def main() -> int:
         if options.condition == "cpu" and not all(node.processes("stress-ng") for node in cluster.nodes):
             raise RuntimeError("stress-ng has ended early, so the run shows nothing")
         starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
-        print(cluster.ask(cluster.nodes[0], "config timing --advise").stdout)
+        print_advice(cluster)
     lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and evidence.RELEASE in line]
 
     passed = not starts and not lapses and serving.keys() == set(SERVICES)

@@ -9,7 +9,9 @@ import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
+from typing import TypeVar
 
+T = TypeVar("T")
 HERE = Path(__file__).resolve().parent
 CHECKOUT = HERE.parent.parent
 PACKAGES = {"ip": "iproute2", "mkfs.ext4": "e2fsprogs", "fsfreeze": "util-linux", "perl": "perl", "stress-ng": "stress-ng"}
@@ -22,13 +24,14 @@ def run(*command: str | Path) -> str:
     return result.stdout
 
 
-def await_condition(what: str, condition: Callable[[], object], seconds: float = 60) -> None:
-    """The longer the patience, the rarer the tries: most of those start a JVM."""
+def await_condition(what: str, condition: Callable[[], T | None], seconds: float = 60) -> T:
+    """Returns the first true result. The longer the patience, the rarer the tries: most of those start a JVM."""
     deadline = time.monotonic() + seconds
-    while not condition():
+    while not (result := condition()):
         if time.monotonic() > deadline:
             raise TimeoutError(f"waited {seconds:g} s for {what}")
         time.sleep(seconds / 150)
+    return result
 
 
 def add_build_option(parser: argparse.ArgumentParser) -> None:

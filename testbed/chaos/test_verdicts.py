@@ -1,13 +1,39 @@
+import io
 import itertools
 import unittest
+from contextlib import redirect_stdout
+from unittest import mock
 
 from evidence import reported_bugs
 from schedule import episodes
+from steady import adopt_advice
 from watcher import Pause, Write, longest_gap, overlaps, starts, unexplained
 
 
 def journal(*lines):
     return [Write.parse(line) for line in lines]
+
+
+def advice(limit, lease):
+    return {"advice": {"limit": limit, "advised": {"leaseMillis": lease, "fenceMillis": 500}}}
+
+
+class AdviceTest(unittest.TestCase):
+    def setUp(self):
+        self.cluster = mock.Mock(nodes=["a"])
+        self.cluster.ask.return_value = mock.Mock(stdout="table\n", stderr="note: no measurements of c\n")
+        self.printed = self.enterContext(redirect_stdout(io.StringIO()))
+        self.enterContext(mock.patch("time.sleep"))
+
+    def test_the_long_lease_of_the_measurement_is_not_taken_for_advice(self):
+        self.cluster.view.side_effect = [advice("UNMEASURED", 10000), {}, advice("DELAYS", 1400)]
+        adopt_advice(self.cluster, minutes=0)
+        self.cluster.insist.assert_called_once_with("cluster set timing lease=1400ms fence=500ms")
+
+    def test_a_node_that_did_not_answer_is_named(self):
+        self.cluster.view.return_value = advice("DELAYS", 1400)
+        adopt_advice(self.cluster, minutes=0)
+        self.assertIn("no measurements of c", self.printed.getvalue())
 
 
 class WatcherTest(unittest.TestCase):
