@@ -156,7 +156,8 @@ def main() -> int:
         except TimeoutError as timeout:
             result.failures.append(str(timeout))
         for node in cluster.nodes:
-            (node.home / "status.txt").write_text(cluster.ask(node, "status").stdout + cluster.ask(node, "events").stdout)
+            answers = [cluster.ask(node, command) for command in ("status", "events")]
+            (node.home / "status.txt").write_text("".join(answer.stdout + answer.stderr for answer in answers))
         judge_journal(cluster, result)
     result.failures += evidence.reported_bugs(evidence.merge_logs(work))[:1]
 
