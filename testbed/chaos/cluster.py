@@ -135,14 +135,8 @@ class Cluster:
         return {tag: write.node for tag, write in self.last_writes().items() if time.monotonic() - write.at < 1}
 
     def await_owner(self, service: str) -> Machine:
-        serving: dict[str, str] = {}
-
-        def runs() -> bool:
-            serving.update(self.serving())
-            return service in serving
-
-        await_condition(f"{service} to run", runs, PATIENCE)
-        return next(node for node in self.nodes if node.name == serving[service])
+        owner = await_condition(f"{service} to run", lambda: self.serving().get(service), PATIENCE)
+        return next(node for node in self.nodes if node.name == owner)
 
 
 @contextmanager

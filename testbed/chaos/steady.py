@@ -19,7 +19,7 @@ def print_advice(cluster: Cluster) -> None:
 
 
 def complete_advice(cluster: Cluster) -> dict[str, int] | None:
-    """None if a node's answer is missing: the advice then keeps the long lease, with which any run passes."""
+    """None while missing measurements keep the lease at its long initial value, which would prove nothing."""
     advice = cluster.view(cluster.nodes[0], "config timing --advise").get("advice")
     return advice["advised"] if advice and advice["limit"] != "UNMEASURED" else None
 
