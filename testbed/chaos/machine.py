@@ -12,7 +12,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from network import Switch
-from system import HERE, await_condition, faketime_library, run
+from system import HERE, await_condition, faketime_library, read_unless_gone, run
 
 EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0x8004587D, 2  # linux/ext4.h
 LAN = "10.78.0"
@@ -131,14 +131,9 @@ class Machine:
 
     def processes(self, program: str) -> list[int]:
         """Those of `node`, `kit-host` or `guard`, or else those with this text in their command."""
-        found = []
-        for directory, _, _ in os.walk(self._group):
-            with suppress(FileNotFoundError, ProcessLookupError):  # a group or a process has just ended
-                for pid in Path(directory, "cgroup.procs").read_text().split():
-                    with suppress(FileNotFoundError, ProcessLookupError):
-                        if PROGRAMS.get(program, program).encode() in Path("/proc", pid, "cmdline").read_bytes():
-                            found.append(int(pid))
-        return found
+        wanted = PROGRAMS.get(program, program).encode()
+        pids = (int(pid) for directory, _, _ in os.walk(self._group) for pid in read_unless_gone(Path(directory, "cgroup.procs")).split())
+        return [pid for pid in pids if wanted in read_unless_gone(Path(f"/proc/{pid}/cmdline"))]
 
     def send(self, program: str, number: signal.Signals) -> None:
         for pid in self.processes(program):

@@ -1,6 +1,7 @@
 """What the other modules need of the operating system."""
 
 import argparse
+import errno
 import os
 import shutil
 import signal
@@ -22,6 +23,16 @@ def run(*command: str | Path) -> str:
     if result.returncode:
         raise RuntimeError(f"{' '.join(map(str, command))} ended with exit code {result.returncode}: {result.stderr.strip()}")
     return result.stdout
+
+
+def read_unless_gone(file: Path) -> bytes:
+    """Empty if the file's process or control group is gone. One that goes between open and read gives ESRCH or ENODEV."""
+    try:
+        return file.read_bytes()
+    except OSError as error:
+        if error.errno in (errno.ENOENT, errno.ESRCH, errno.ENODEV):
+            return b""
+        raise
 
 
 def await_condition(what: str, condition: Callable[[], T | None], seconds: float = 60) -> T:
