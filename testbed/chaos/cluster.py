@@ -123,6 +123,7 @@ class Cluster:
         await_condition("every node to show all nodes online", lambda: all(self.members(node) == expected for node in self.nodes), PATIENCE)
 
     def journal(self) -> list[Write]:
+        """Ask the nodes first: parsing a long journal holds up the switch, which is a thread of this process."""
         return [Write.parse(line) for line in (self.work / "journal").read_text().split("\n")[:-1]]
 
     def last_writes(self) -> dict[str, Write]:

@@ -71,9 +71,9 @@ def main() -> int:
         for number in range(1, options.rounds + 1):
             done = (change if options.load == "changes" else make_noise)(cluster, number)
             print(done, *(f"{name}: {value}" for name, value in footprint(cluster.nodes[0]).items()), sep="; ", flush=True)
+        online = list(cluster.members(cluster.nodes[0]).values()).count("online")
         starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
         gap = watcher.longest_gap(cluster.journal(), "web", began)
-        online = list(cluster.members(cluster.nodes[0]).values()).count("online")
     bugs = evidence.reported_bugs(evidence.merge_logs(work))
 
     passed = not starts and not bugs and online == len(cluster.nodes)

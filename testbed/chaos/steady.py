@@ -62,8 +62,8 @@ def main() -> int:
         end, load, serving = cluster.note("END"), os.getloadavg()[1], cluster.serving()
         if options.condition == "cpu" and not all(node.processes("stress-ng") for node in cluster.nodes):
             raise RuntimeError("stress-ng has ended early, so the run shows nothing")
-        starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
         print_advice(cluster)
+        starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
     lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and evidence.RELEASE in line]
 
     passed = not starts and not lapses and serving.keys() == set(SERVICES)
