@@ -14,7 +14,7 @@ from pathlib import Path
 import evidence
 import watcher
 from cluster import PATIENCE, SERVICES, Cluster, running_cluster
-from faults import REPERTOIRE
+from faults import REPERTOIRE, CheckFailed
 from machine import Machine
 from schedule import Episode, Strike, episodes
 from system import add_build_option, await_condition, commit_of, isolate
@@ -153,8 +153,8 @@ def main() -> int:
         try:
             cluster.start()
             inject_and_check(cluster, options, result)
-        except TimeoutError as timeout:
-            result.failures.append(str(timeout))
+        except (TimeoutError, CheckFailed) as failure:
+            result.failures.append(str(failure))
         for node in cluster.nodes:
             answers = [cluster.ask(node, command) for command in ("status", "events")]
             (node.home / "status.txt").write_text("".join(answer.stdout + answer.stderr for answer in answers))

@@ -12,6 +12,7 @@ import zipfile
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
+from pathlib import Path
 
 from cluster import AWS_ADDRESS, PATIENCE, SERVICES, Cluster
 from machine import Machine
@@ -21,6 +22,10 @@ from watcher import Pause
 
 Steps = Iterator[None]
 Definition = Callable[[Cluster, Machine, random.Random], Steps]
+
+
+class CheckFailed(Exception):
+    """The cluster has handled a fault wrongly, so the run's verdict is FAIL."""
 
 
 @dataclass(frozen=True)
@@ -346,6 +351,11 @@ def unit_started_on_standby(cluster: Cluster, victim: Machine, dice: random.Rand
     standby.manage_unit("stop")
 
 
+def chatter_lines(log: Path) -> int:
+    """Without the summaries, each of which quotes a line."""
+    return sum(b"chatter" in line and b"left out" not in line for line in log.read_bytes().splitlines())
+
+
 @fault(alone=True)
 def log_flood(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     """Each check logs 1,000 different lines; 300 a minute may reach the log."""
@@ -354,16 +364,16 @@ def log_flood(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
         "export function restore() {}\nexport function remove() {}\nexport function quickCheck(ctx) {\n"
         "  for (let i = 0; i < 1000; i++) ctx.log.info('chatter ' + Math.random().toString(36));\n  return true;\n}\n"
     )
-    start, before = time.monotonic(), console.read_bytes().count(b"chatter")
+    start, before = time.monotonic(), chatter_lines(console)
     cluster.insist(f"resource create chatty --kit chatty --extend {victim.name}:1 --policy check-interval=1s")
     cluster.insist("restore chatty")
     yield
     cluster.insist("remove chatty --yes")
     cluster.insist("resource delete chatty")
     kit.unlink()
-    lines, seconds = console.read_bytes().count(b"chatter") - before, time.monotonic() - start
+    lines, seconds = chatter_lines(console) - before, time.monotonic() - start
     if lines > 300 * (seconds // 60 + 2):
-        raise RuntimeError(f"{victim.name} has logged {lines} lines of one resource in {seconds:.0f} s")
+        raise CheckFailed(f"{victim.name} has logged {lines} lines of one resource in {seconds:.0f} s")
 
 
 @fault()
@@ -402,7 +412,7 @@ def switchover(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
 def tag_with_blank(cluster: Cluster, victim: Machine, dice: random.Random) -> Steps:
     tag = dice.choice(["my web", "受注\u3000二"])
     if cluster.order(victim, f"resource create '{tag}' --kit writer"):
-        raise RuntimeError(f"the tag '{tag}' was accepted")
+        raise CheckFailed(f"the tag '{tag}' was accepted")
     yield
 
 
