@@ -47,6 +47,15 @@ def restarts(cluster: Cluster) -> Iterator[str]:
         yield f"{service}: {moves} moves, longest outage {watcher.longest_gap(journal, service, began):.2f} s"
 
 
+def rejoin(cluster: Cluster) -> Iterator[str]:
+    """A machine is without power for a minute. The time from its boot until every node shows it online."""
+    with off(cluster.await_owner("web")):
+        time.sleep(OUTAGE_SECONDS)
+    booted = time.monotonic()
+    cluster.await_members()
+    yield f"online after {time.monotonic() - booted:.0f} s"
+
+
 def seconds_shown_after_its_end(cluster: Cluster, asked: Machine, owner: Machine) -> float:
     """From the last write of `web` on its owner until an answer no longer says, with quorum, that it is in service there."""
     deadline = time.monotonic() + PATIENCE
@@ -100,7 +109,7 @@ def aws_outage(cluster: Cluster) -> Iterator[str]:
 
 
 MEASUREMENTS: dict[str, Callable[[Cluster], Iterator[str]]] = {
-    function.__name__.replace("_", "-"): function for function in (traffic, restarts, stale_status, slow_aws, aws_outage)
+    function.__name__.replace("_", "-"): function for function in (traffic, restarts, rejoin, stale_status, slow_aws, aws_outage)
 }
 
 
