@@ -6,6 +6,7 @@ import signal
 import sys
 import time
 from collections.abc import Callable, Iterator
+from itertools import chain
 
 import evidence
 import watcher
@@ -48,12 +49,21 @@ def restarts(cluster: Cluster) -> Iterator[str]:
 
 
 def rejoin(cluster: Cluster) -> Iterator[str]:
-    """A machine is without power for a minute. The time from its boot until every node shows it online."""
-    with off(cluster.await_owner("web")):
-        time.sleep(OUTAGE_SECONDS)
-    booted = time.monotonic()
-    cluster.await_members()
-    yield f"online after {time.monotonic() - booted:.0f} s"
+    """The time from the end of an outage of a minute until all nodes are online, commands are accepted and all services run."""
+    victim, *others = cluster.nodes
+    cuts = [both_ways(addresses(node), addresses(*peers(cluster, node))) for node in cluster.nodes]
+    outages = {
+        "one machine without power": off(victim),
+        "one machine cut off": cluster.switch.impaired(*cuts[0]),
+        "all machines but one without power": off(*others),
+        "all machines cut off": cluster.switch.impaired(*chain.from_iterable(cuts)),
+    }
+    for name, outage in outages.items():
+        with outage:
+            time.sleep(OUTAGE_SECONDS)
+        ended = time.monotonic()
+        await_rest(cluster)
+        yield f"{name}: {time.monotonic() - ended:.0f} s"
 
 
 def seconds_shown_after_its_end(cluster: Cluster, asked: Machine, owner: Machine) -> float:

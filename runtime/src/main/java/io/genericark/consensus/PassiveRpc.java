@@ -36,6 +36,7 @@ final class PassiveRpc implements RaftServerRpc {
     private final RaftServer server;
     private final RaftServerRpc grpc;
     private final PassiveVoters voters;
+    private final SilentPeers silent;
     private final Map<PeerId, Correspondence> open = new ConcurrentHashMap<>();
 
     /** What this peer has begun with one passive voter. */
@@ -45,6 +46,7 @@ final class PassiveRpc implements RaftServerRpc {
         this.server = server;
         this.grpc = grpc;
         this.voters = voters;
+        this.silent = new SilentPeers(server);
     }
 
     private static PeerId receiver(RaftRpcRequestProto request) {
@@ -79,7 +81,7 @@ final class PassiveRpc implements RaftServerRpc {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         if (!isForVoter(request.getServerRequest())) {
-            RequestVoteReplyProto reply = grpc.requestVote(request);
+            RequestVoteReplyProto reply = requestVoteOfNode(request);
             open.values().forEach(each -> each.handover().peerAnswered());
             return reply;
         }
@@ -89,6 +91,18 @@ final class PassiveRpc implements RaftServerRpc {
             with.handover().logIsNewer(groupOf(request.getServerRequest()));
         }
         return reply;
+    }
+
+    private RequestVoteReplyProto requestVoteOfNode(RequestVoteRequestProto request) throws IOException {
+        RaftPeerId node = RatisTuning.raftId(receiver(request.getServerRequest()));
+        try {
+            RequestVoteReplyProto reply = grpc.requestVote(request);
+            silent.answered(node);
+            return reply;
+        } catch (IOException | RuntimeException e) {
+            silent.voteUnanswered(node);
+            throw e;
+        }
     }
 
     @Override
@@ -195,10 +209,12 @@ final class PassiveRpc implements RaftServerRpc {
     @Override
     public void start() throws IOException {
         grpc.start();
+        silent.start();
     }
 
     @Override
     public void close() throws IOException {
+        silent.close();
         grpc.close();
     }
 }

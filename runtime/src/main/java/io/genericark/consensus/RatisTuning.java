@@ -25,6 +25,9 @@ final class RatisTuning {
     /** Ratis wants at least 1 MB more than one append; its own default is as large as the whole heap. */
     private static final SizeInBytes MESSAGE_BYTES = SizeInBytes.valueOf("4MB");
 
+    /** Each chunk is answered, so {@link SilentPeers} does not cut off a follower on a slow network. */
+    private static final SizeInBytes SNAPSHOT_CHUNK_BYTES = SizeInBytes.valueOf("128KB");
+
     private static final SizeInBytes QUEUE_BYTES = SizeInBytes.valueOf("8MB");
     private static final long NEVER_DAYS = 10_000;
     /** Each write to a passive voter carries all entries since the last snapshot. */
@@ -128,7 +131,7 @@ final class RatisTuning {
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
     }
 
-    /** After this long an unanswered message between peers counts as lost and its connection is renewed. */
+    /** After this long an unanswered message between peers counts as lost. */
     static Duration requestTimeout(ConsensusSettings settings) {
         Duration two = settings.electionTimeoutMax().multipliedBy(2);
         Duration floor = Duration.ofSeconds(1);
@@ -159,7 +162,7 @@ final class RatisTuning {
         // a peer that is down must not keep the others from purging; it gets the snapshot
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, APPEND_BYTES);
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SNAPSHOT_CHUNK_BYTES);
     }
 
     private static int snapshotEvery(ConsensusSettings settings) {

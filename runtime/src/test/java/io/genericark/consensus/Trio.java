@@ -41,6 +41,7 @@ public final class Trio implements AutoCloseable {
     private final Map<PeerId, Path> directories = new LinkedHashMap<>();
     private final Map<PeerId, RatisConsensus> running = new LinkedHashMap<>();
     private final Map<PeerId, Journal> journals = new LinkedHashMap<>();
+    private final Map<PeerId, Relay> relays = new LinkedHashMap<>();
     private final Set<PeerId> added = new HashSet<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
 
@@ -120,6 +121,22 @@ public final class Trio implements AutoCloseable {
         running.values().forEach(each -> each.addresses(addresses));
     }
 
+    /** Peers that are started from now on reach this one through a relay, which the caller closes. */
+    Relay relayTo(PeerId peer) throws IOException {
+        ConsensusSettings.Peer target = peers.get(ids().indexOf(peer));
+        Relay relay = new Relay(new InetSocketAddress(target.host(), target.port()));
+        relays.put(peer, relay);
+        return relay;
+    }
+
+    private ConsensusSettings.Peer asSeenBy(PeerId self, ConsensusSettings.Peer peer) {
+        Relay relay = relays.get(peer.id());
+        return relay == null || peer.id().equals(self)
+                ? peer
+                : new ConsensusSettings.Peer(
+                        peer.id(), peer.host(), relay.address().getPort(), peer.priority());
+    }
+
     void place(PeerId peer, Path directory) {
         directories.put(peer, directory);
     }
@@ -147,7 +164,7 @@ public final class Trio implements AutoCloseable {
                 group,
                 added.contains(self) ? ConsensusSettings.Entry.ADDED : ConsensusSettings.Entry.VOTER,
                 self,
-                peers,
+                peers.stream().map(peer -> asSeenBy(self, peer)).toList(),
                 directory(self),
                 Duration.ofMillis(500),
                 Duration.ofMillis(1000),
