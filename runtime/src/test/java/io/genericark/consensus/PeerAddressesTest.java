@@ -52,7 +52,7 @@ class PeerAddressesTest {
             for (ConsensusSettings.Peer peer :
                     trio.settings(trio.ids().getFirst()).peers()) {
                 InetSocketAddress direct = new InetSocketAddress(peer.host(), peer.port());
-                Relay relay = new Relay(direct);
+                Relay relay = new Relay(peer);
                 relays.put(peer.id(), relay);
                 first.put(peer.id(), List.of(relay.address(), direct));
                 second.put(peer.id(), List.of(direct, relay.address()));
@@ -62,15 +62,13 @@ class PeerAddressesTest {
             trio.submitMany(trio.follower(), "before", 5);
             assertThat(relays.values()).anyMatch(Relay::wasUsed);
 
-            relays.values().forEach(Relay::cut);
+            relays.values().forEach(Relay::silence);
             trio.reach(second);
 
             assertThat(trio.submit(trio.follower(), "after")).isEqualTo("6");
             trio.awaitSame();
         } finally {
-            for (Relay relay : relays.values()) {
-                relay.close();
-            }
+            relays.values().forEach(Relay::close);
         }
     }
 }

@@ -1,26 +1,46 @@
 package io.genericark.consensus;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Carries connections to a peer. A dead connection loses its bytes, and neither end is told. */
-final class Relay implements AutoCloseable {
-    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final InetSocketAddress target;
+/** Carries connections to a peer, and can delay, cut or silence them. A dead connection loses its bytes, and neither end is told. */
+public final class Relay implements AutoCloseable {
+    private enum Mode {
+        OPEN,
+        CUT,
+        SILENT
+    }
+
+    private final ServerSocket server;
+    private final ConsensusSettings.Peer target;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final Set<Socket> dead = ConcurrentHashMap.newKeySet();
-    private volatile boolean cut;
+    private volatile Mode mode = Mode.OPEN;
+    private volatile Duration delay = Duration.ZERO;
 
-    Relay(InetSocketAddress target) throws IOException {
+    public Relay(ConsensusSettings.Peer target) {
         this.target = target;
+        try {
+            server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         Thread.ofVirtual().start(this::accept);
+    }
+
+    /** The peer, as others reach it through this relay. */
+    public ConsensusSettings.Peer inFrontOf(ConsensusSettings.Peer peer) {
+        return new ConsensusSettings.Peer(peer.id(), peer.host(), server.getLocalPort(), peer.priority());
     }
 
     InetSocketAddress address() {
@@ -31,14 +51,28 @@ final class Relay implements AutoCloseable {
         return !sockets.isEmpty();
     }
 
+    public void delayBy(Duration newDelay) {
+        delay = newDelay;
+    }
+
     /** The existing connections are dead from now on; new ones work. */
     void loseConnections() {
         dead.addAll(sockets);
     }
 
     /** All connections are dead from now on, also new ones. */
-    void cut() {
-        cut = true;
+    void silence() {
+        mode = Mode.SILENT;
+    }
+
+    /** Closes all connections, also new ones, until {@link #mend}. */
+    public void cut() {
+        mode = Mode.CUT;
+        sockets.forEach(Relay::release);
+    }
+
+    public void mend() {
+        mode = Mode.OPEN;
     }
 
     private void accept() {
@@ -51,37 +85,51 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    private void connect(Socket caller) throws IOException {
+    private void connect(Socket caller) {
         try {
-            Socket called = new Socket(target.getHostString(), target.getPort());
+            Socket called = new Socket(target.host(), target.port());
             sockets.addAll(List.of(caller, called));
             Thread.ofVirtual().start(() -> pump(caller, called));
             Thread.ofVirtual().start(() -> pump(called, caller));
-        } catch (IOException notListeningYet) {
-            caller.close();
+        } catch (IOException notListening) {
+            release(caller);
         }
     }
 
     private void pump(Socket from, Socket to) {
-        byte[] buffer = new byte[8192];
+        byte[] buffer = new byte[64 * 1024];
         try {
-            for (int n = from.getInputStream().read(buffer);
-                    n >= 0;
-                    n = from.getInputStream().read(buffer)) {
-                if (!cut && !dead.contains(from)) {
+            var in = from.getInputStream();
+            for (int n = in.read(buffer); n >= 0 && mode != Mode.CUT; n = in.read(buffer)) {
+                Thread.sleep(delay);
+                if (isAlive(from)) {
                     to.getOutputStream().write(buffer, 0, n);
                 }
             }
-        } catch (IOException closed) {
-            // the other direction ends as well
+        } catch (IOException | InterruptedException closed) {
+            // the same as the end of the stream
+        }
+        if (isAlive(from)) {
+            release(from);
+            release(to);
+        }
+    }
+
+    private boolean isAlive(Socket socket) {
+        return mode != Mode.SILENT && !dead.contains(socket);
+    }
+
+    private static void release(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     @Override
-    public void close() throws IOException {
-        server.close();
-        for (Socket each : sockets) {
-            each.close();
-        }
+    public void close() {
+        release(server);
+        cut();
     }
 }

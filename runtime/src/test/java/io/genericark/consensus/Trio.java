@@ -122,19 +122,15 @@ public final class Trio implements AutoCloseable {
     }
 
     /** Peers that are started from now on reach this one through a relay, which the caller closes. */
-    Relay relayTo(PeerId peer) throws IOException {
-        ConsensusSettings.Peer target = peers.get(ids().indexOf(peer));
-        Relay relay = new Relay(new InetSocketAddress(target.host(), target.port()));
+    Relay relayTo(PeerId peer) {
+        Relay relay = new Relay(peers.get(ids().indexOf(peer)));
         relays.put(peer, relay);
         return relay;
     }
 
     private ConsensusSettings.Peer asSeenBy(PeerId self, ConsensusSettings.Peer peer) {
         Relay relay = relays.get(peer.id());
-        return relay == null || peer.id().equals(self)
-                ? peer
-                : new ConsensusSettings.Peer(
-                        peer.id(), peer.host(), relay.address().getPort(), peer.priority());
+        return relay == null || peer.id().equals(self) ? peer : relay.inFrontOf(peer);
     }
 
     void place(PeerId peer, Path directory) {

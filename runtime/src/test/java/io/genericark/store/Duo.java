@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.consensus.ConsensusSettings;
 import io.genericark.consensus.PassiveVoter;
 import io.genericark.consensus.PeerId;
+import io.genericark.consensus.Relay;
 import io.genericark.consensus.Trio;
 import io.genericark.core.NodeId;
 import io.genericark.core.StoreVote;
@@ -29,7 +30,7 @@ final class Duo implements AutoCloseable {
     private final ObjectInMemory object = new ObjectInMemory();
     private final Map<PeerId, ObjectInMemory.Connection> paths = new HashMap<>();
     private final Map<PeerId, StoreKeeper> keepers = new HashMap<>();
-    private final Map<PeerId, SlowLink> links = new HashMap<>();
+    private final Map<PeerId, Relay> links = new HashMap<>();
     private final Trio peers;
     private boolean hasObject;
 
@@ -111,10 +112,8 @@ final class Duo implements AutoCloseable {
     /** Each peer reaches the other one only through that one's link. */
     private ConsensusSettings throughLinks(ConsensusSettings settings) {
         List<ConsensusSettings.Peer> reachedBy = settings.peers().stream()
-                .map(peer -> peer.id().equals(settings.self())
-                        ? peer
-                        : new ConsensusSettings.Peer(
-                                peer.id(), peer.host(), linkTo(peer).port(), peer.priority()))
+                .map(peer ->
+                        peer.id().equals(settings.self()) ? peer : linkTo(peer).inFrontOf(peer))
                 .toList();
         return new ConsensusSettings(
                 settings.clusterName(),
@@ -130,21 +129,21 @@ final class Duo implements AutoCloseable {
                 settings.keys());
     }
 
-    private SlowLink linkTo(ConsensusSettings.Peer peer) {
-        return links.computeIfAbsent(peer.id(), id -> SlowLink.to(peer.port()));
+    private Relay linkTo(ConsensusSettings.Peer peer) {
+        return links.computeIfAbsent(peer.id(), id -> new Relay(peer));
     }
 
     /** All traffic between the peers takes so long from now on. */
     void slowDown(Duration delay) {
-        links.values().forEach(link -> link.takes(delay));
+        links.values().forEach(link -> link.delayBy(delay));
     }
 
     void cut() {
-        links.values().forEach(SlowLink::cut);
+        links.values().forEach(Relay::cut);
     }
 
     void mend() {
-        links.values().forEach(SlowLink::mend);
+        links.values().forEach(Relay::mend);
     }
 
     Trio peers() {
@@ -203,6 +202,6 @@ final class Duo implements AutoCloseable {
     public void close() {
         keepers.values().forEach(StoreKeeper::close);
         peers.close();
-        links.values().forEach(SlowLink::close);
+        links.values().forEach(Relay::close);
     }
 }
