@@ -22,12 +22,18 @@ final class KitAnswers {
             throws InterruptedException {
         try {
             return answer.get(timeoutMillis + PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return unknown("the kit did not answer in time");
-        } catch (ExecutionException e) {
-            return unknown(
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        } catch (TimeoutException | ExecutionException e) {
+            return unknown(whyMissing(e));
         }
+    }
+
+    /** Why the wait for an answer of the kit-host failed, for the operator. */
+    static String whyMissing(Exception failure) {
+        if (failure instanceof TimeoutException) {
+            return "the kit did not answer in time";
+        }
+        var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return Objects.requireNonNullElseGet(cause.getMessage(), cause::toString);
     }
 
     private static FromHost.Finished unknown(String why) {

@@ -306,7 +306,10 @@ final class NodeAdmin implements AdminService {
                     "the kit-host did not describe " + name + " within " + LONGEST_DESCRIPTION_SECONDS
                             + " s. Next: try again, or ark kit list");
         } catch (ExecutionException e) {
-            return failed(Failure.UNAVAILABLE, "the kit-host did not describe " + name + ": " + e.getMessage());
+            return failed(
+                    Failure.UNAVAILABLE,
+                    "the kit-host did not describe " + name + ": " + KitAnswers.whyMissing(e)
+                            + ". Next: try again, or ark status");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failed(Failure.UNAVAILABLE, "the node is stopping");
@@ -381,7 +384,10 @@ final class NodeAdmin implements AdminService {
             return new AdminReply.Inspected(
                     answer.outcome().name(), summary, lines(answer), answer.findings(), answer.traces());
         } catch (ExecutionException | TimeoutException e) {
-            return failed(Failure.UNAVAILABLE, "the kit did not answer: " + e.getMessage());
+            return failed(
+                    Failure.UNAVAILABLE,
+                    inspect.tag() + " was not checked: " + KitAnswers.whyMissing(e)
+                            + ". Next: try again, or ark status");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return failed(Failure.UNAVAILABLE, "the node is stopping");

@@ -292,7 +292,7 @@ final class PluginChanges {
         } catch (IOException e) {
             return "running services were not interrupted; old unpacked files could not be deleted: " + e;
         } catch (ExecutionException e) {
-            return "it takes effect when the kit-host is restarted (" + e.getCause() + ")";
+            return "it takes effect when the kit-host is restarted (" + KitAnswers.whyMissing(e) + ")";
         } catch (TimeoutException e) {
             return "it takes effect when the kit-host is next idle";
         }

@@ -8,7 +8,6 @@ import io.genericark.core.NodeId;
 import io.genericark.core.node.FencingOrder;
 import io.genericark.kithost.protocol.FromHost;
 import io.genericark.kithost.protocol.Outcome;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
@@ -45,9 +44,7 @@ record RequestedFencing(NodeId self, FencingAttempts.Host host) {
             var finished = answer.get();
             return finished.outcome() == Outcome.OK ? new AdminReply.Fenced() : uncertain(node, finished.reason());
         } catch (ExecutionException e) {
-            return uncertain(
-                    node,
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+            return uncertain(node, KitAnswers.whyMissing(e));
         } catch (InterruptedException e) {
             host.cancel(number);
             Thread.currentThread().interrupt();
