@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,13 +71,14 @@ class ConfigFileTest {
 
     /** As the launcher starts a node of the program in {@code opt/ark}: where jars are installed, and where the program has its own. */
     private List<Path> plugins(String text) throws Exception {
+        Properties before = (Properties) System.getProperties().clone();
         System.setProperty("ark.dist", directory.resolve("opt/ark").toString());
         try {
             ArkConfig config = load(text).config();
             return Stream.concat(Stream.of(config.pluginsDir()), config.programPlugins().stream())
                     .toList();
         } finally {
-            System.clearProperty("ark.dist");
+            System.setProperties(before);
         }
     }
 
