@@ -61,6 +61,7 @@ public final class Guard implements AutoCloseable {
         Path errors = settings.logFile().resolveSibling(settings.logFile().getFileName() + ".err");
         builder.redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));
         Guard guard = new Guard(builder.start(), settings, listener);
+        var _ = guard.process.onExit().thenRun(guard.orders::stop);
         firstOrders(settings).forEach(guard::order);
         Thread.ofPlatform().daemon().name("ark-guard-answers").start(guard::readAnswers);
         return guard;

@@ -20,12 +20,13 @@ final class LineWriter {
     private final BlockingQueue<String> lines;
     private final Sink sink;
     private final AtomicInteger unwritten = new AtomicInteger();
+    private final Thread thread;
     private volatile boolean broken;
 
     LineWriter(String threadName, int capacity, Sink sink) {
         this.lines = new ArrayBlockingQueue<>(capacity);
         this.sink = sink;
-        Thread.ofPlatform().daemon().name(threadName).start(this::writeAll);
+        this.thread = Thread.ofPlatform().daemon().name(threadName).start(this::writeAll);
     }
 
     /** False when the line was not taken: too many are waiting, or the sink is broken. */
@@ -46,14 +47,21 @@ final class LineWriter {
         }
     }
 
+    /** Ends the thread; lines that still wait are dropped. */
+    void stop() {
+        thread.interrupt();
+    }
+
     private void writeAll() {
         try {
             while (true) {
                 sink.write(lines.take());
                 unwritten.decrementAndGet();
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException e) {
             broken = true;
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -73,10 +73,10 @@ public final class KitHostClient implements KitHost {
      */
     public static KitHostClient start(KitHostLaunch launch, KitHostListener listener) throws IOException {
         KitHostClient client = new KitHostClient(launch, listener);
-        thread("write", client::write);
+        Thread writer = thread("write", client::write);
         thread("log", client::passOnLog);
         Thread reader = thread("read", client::read);
-        thread("watch", () -> client.watch(reader));
+        thread("watch", () -> client.watch(reader, writer));
         return client;
     }
 
@@ -195,8 +195,9 @@ public final class KitHostClient implements KitHost {
     }
 
     /** Waits for the end of the process, not of the pipe, which a child of a kit might keep open. */
-    private void watch(Thread reader) {
+    private void watch(Thread reader, Thread writer) {
         process.onExit().join();
+        writer.interrupt();
         try {
             reader.join(LAST_WORDS);
         } catch (InterruptedException e) {

@@ -6,6 +6,7 @@ import io.genericark.guard.LetGoReport.Cause;
 import io.genericark.process.Boottime;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.NewThreads;
 import io.genericark.process.Signals;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.ReleaseFiles;
@@ -349,6 +350,13 @@ class GuardTest {
             guard.extendLease(Boottime.nanos() + LONG_NANOS);
         }
         assertThat(news.stuck).hasSize(1);
+    }
+
+    @Test
+    void aGuardThatHasEndedLeavesNoThreadInTheNode() throws Exception {
+        var threads = new NewThreads("ark-guard-");
+        Guard guard = start(LossAction.KILL);
+        threads.assertEndAfter(guard::kill);
     }
 
     private Guard start(LossAction action) throws Exception {

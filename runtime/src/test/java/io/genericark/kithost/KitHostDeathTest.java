@@ -13,6 +13,7 @@ import io.genericark.kithost.script.Python;
 import io.genericark.process.Boottime;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.NewThreads;
 import io.genericark.process.Signals;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -65,6 +66,15 @@ class KitHostDeathTest {
 
             assertThat(host.death()).contains("the node stopped it");
             host.client.cancel(1); // without effect, and without exception
+        }
+    }
+
+    @Test
+    void itLeavesNoThreadInTheNode() throws IOException {
+        var threads = new NewThreads("kit-host-");
+        try (HostUnderTest host = new HostUnderTest(directory)) {
+            host.ready();
+            threads.assertEndAfter(host.client::end);
         }
     }
 
