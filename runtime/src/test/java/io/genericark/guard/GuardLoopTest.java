@@ -91,10 +91,18 @@ class GuardLoopTest {
     }
 
     @AfterEach
-    void end() throws InterruptedException, IOException {
+    void end() throws IOException {
         new ReleaseFiles(directory).remove("vip");
         orders.add(new Order.InputEnded());
-        thread.join();
+        passTimeUntilTheLoopEnds();
+    }
+
+    /** A release that is under way may still fail, and the next attempt waits for the test's clock. */
+    private void passTimeUntilTheLoopEnds() {
+        await().until(() -> {
+            passSeconds(10);
+            return !thread.isAlive();
+        });
     }
 
     @Test
@@ -221,8 +229,7 @@ class GuardLoopTest {
         assertThat(exits).isEmpty();
 
         Files.createFile(gate);
-        passSeconds(10);
-        thread.join();
+        passTimeUntilTheLoopEnds();
 
         assertThat(exits).containsExactly(0);
         assertThat(reports.getLast().outcome()).isEqualTo(new LetGoOutcome.Done());
