@@ -122,7 +122,7 @@ public final class Trio implements AutoCloseable {
     }
 
     /** Peers that are started from now on reach this one through a relay, which the caller closes. */
-    Relay relayTo(PeerId peer) {
+    public Relay relayTo(PeerId peer) {
         Relay relay = new Relay(peers.get(ids().indexOf(peer)));
         relays.put(peer, relay);
         return relay;

@@ -30,12 +30,13 @@ final class Duo implements AutoCloseable {
     private final ObjectInMemory object = new ObjectInMemory();
     private final Map<PeerId, ObjectInMemory.Connection> paths = new HashMap<>();
     private final Map<PeerId, StoreKeeper> keepers = new HashMap<>();
-    private final Map<PeerId, Relay> links = new HashMap<>();
+    private final List<Relay> links;
     private final Trio peers;
     private boolean hasObject;
 
     private Duo(Path root, int snapshotEvery) throws IOException {
         peers = Trio.ofTwo(root, snapshotEvery, this::withStore);
+        links = peers.ids().stream().map(peers::relayTo).toList();
     }
 
     /** Both peers run, one leads, and the object has followed it once. */
@@ -91,11 +92,11 @@ final class Duo implements AutoCloseable {
 
     private ConsensusSettings withStore(ConsensusSettings settings) {
         if (!hasObject) {
-            return throughLinks(settings);
+            return settings;
         }
         StoreKeeper keeper = newKeeper(settings.self());
         keepers.put(settings.self(), keeper);
-        return throughLinks(settings).with(keeper.voter());
+        return settings.with(keeper.voter());
     }
 
     private StoreKeeper newKeeper(PeerId self) {
@@ -109,41 +110,17 @@ final class Duo implements AutoCloseable {
         return new StoreKeeper(path(self), peers.keys(self), store, System::nanoTime, confirmed -> {});
     }
 
-    /** Each peer reaches the other one only through that one's link. */
-    private ConsensusSettings throughLinks(ConsensusSettings settings) {
-        List<ConsensusSettings.Peer> reachedBy = settings.peers().stream()
-                .map(peer ->
-                        peer.id().equals(settings.self()) ? peer : linkTo(peer).inFrontOf(peer))
-                .toList();
-        return new ConsensusSettings(
-                settings.clusterName(),
-                settings.group(),
-                settings.entry(),
-                settings.self(),
-                reachedBy,
-                settings.directory(),
-                settings.electionTimeoutMin(),
-                settings.electionTimeoutMax(),
-                settings.snapshotEvery(),
-                settings.retryEvery(),
-                settings.keys());
-    }
-
-    private Relay linkTo(ConsensusSettings.Peer peer) {
-        return links.computeIfAbsent(peer.id(), id -> new Relay(peer));
-    }
-
     /** All traffic between the peers takes so long from now on. */
     void slowDown(Duration delay) {
-        links.values().forEach(link -> link.delayBy(delay));
+        links.forEach(link -> link.delayBy(delay));
     }
 
     void cut() {
-        links.values().forEach(Relay::cut);
+        links.forEach(Relay::cut);
     }
 
     void mend() {
-        links.values().forEach(Relay::mend);
+        links.forEach(Relay::mend);
     }
 
     Trio peers() {
@@ -202,6 +179,6 @@ final class Duo implements AutoCloseable {
     public void close() {
         keepers.values().forEach(StoreKeeper::close);
         peers.close();
-        links.values().forEach(Relay::close);
+        links.forEach(Relay::close);
     }
 }
