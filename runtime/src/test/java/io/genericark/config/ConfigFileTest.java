@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +47,15 @@ class ConfigFileTest {
     @TempDir
     Path directory;
 
+    private final Properties systemProperties =
+            (Properties) System.getProperties().clone();
     private Path file = Path.of("");
+
+    /** The kit-hosts of later tests find their class-data archive through {@code ark.dist}. */
+    @AfterEach
+    void restoreSystemProperties() {
+        System.setProperties(systemProperties);
+    }
 
     @BeforeEach
     void writeKey() throws IOException {
@@ -71,14 +80,13 @@ class ConfigFileTest {
 
     /** As the launcher starts a node of the program in {@code opt/ark}: where jars are installed, and where the program has its own. */
     private List<Path> plugins(String text) throws Exception {
-        Properties before = (Properties) System.getProperties().clone();
         System.setProperty("ark.dist", directory.resolve("opt/ark").toString());
         try {
             ArkConfig config = load(text).config();
             return Stream.concat(Stream.of(config.pluginsDir()), config.programPlugins().stream())
                     .toList();
         } finally {
-            System.setProperties(before);
+            System.clearProperty("ark.dist");
         }
     }
 
