@@ -32,6 +32,7 @@
     <module>dist</module>
     <module>testbed</module>
     <module>testbed/simulation</module>
+    <module>testbed/lint</module>
     <module>testbed/tally</module>
   </modules>
 
@@ -56,6 +57,7 @@
     <junit.version>5.14.4</junit.version>
     <preact.version>10.26.4</preact.version><!-- 10.26.5 to 10.28.1 have CVE-2026-22028 -->
     <selenium.version>4.53.0</selenium.version>
+    <lincheck.version>3.7</lincheck.version>
     <logback.version>1.5.38</logback.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
@@ -158,6 +160,7 @@
       <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>${jgrapht.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
+      <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
@@ -186,32 +189,13 @@
           <version>3.16.0</version>
           <configuration>
             <release>${java.release}</release>
-            <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-requires-automatic,-exports,-path,-classfile</arg><!-- path: a module of tests only has no classes; classfile: gRPC refers to annotations that it does not ship -->
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:JSpecifyJDKModels=true -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:StringConcatToTextBlock:OFF</arg>
-              <arg>-J-XX:TieredStopAtLevel=1</arg><!-- a module is through before better code pays -->
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
             <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               <!-- writes META-INF/extensions.idx for classes marked @Extension; javac 25 runs no implicit processors -->
               <path><groupId>org.pf4j</groupId><artifactId>pf4j</artifactId><version>${pf4j.version}</version></path>
             </annotationProcessorPaths>
@@ -224,7 +208,6 @@
           <configuration>
             <argLine>${ark.jvm.args} ${ark.test.compiler} -Xmx1g -XX:+UseSerialGC</argLine>
             <excludedGroups>${ark.left.out}</excludedGroups>
-            <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <ark.seeds>${ark.seeds}</ark.seeds>
@@ -348,6 +331,7 @@
       </properties>
       <modules>
         <module>testbed/interleavings</module>
+        <module>testbed/demos</module>
         <module>packages</module>
       </modules>
     </profile>
@@ -361,6 +345,30 @@
         <spotless.check.skip>false</spotless.check.skip>
         <ark.java>${java.home}/bin/java</ark.java>
       </properties>
+    </profile>
+    <profile>
+      <!-- On another JDK than 25, Maven starts javac for each module, which is done before better code pays. -->
+      <id>forked-javac</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-J-XX:TieredStopAtLevel=1</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-Xms256m</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- mvn -Ppackages: build/packages/ gets what people install. Runs no tests. -->

@@ -53,13 +53,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- End-to-end tests on real processes, against the distribution above; they wait more than they work, so two
+      <!-- End-to-end tests on real processes, against the distribution above; they wait more than they work, so three
            clusters at a time. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <forkCount>3</forkCount>
           <runOrder>reversealphabetical</runOrder><!-- what takes longest begins early -->
           <includes>
             <include>**/*IT.java</include>
@@ -69,11 +69,10 @@
           <execution>
             <id>default</id>
             <configuration>
-              <excludedGroups>${ark.left.out} | alone | packages</excludedGroups>
+              <excludedGroups>${ark.left.out} | alone | demos | packages</excludedGroups>
             </configuration>
           </execution>
-          <!-- What takes all of the CPU on purpose, or must not miss a single deadline. Also the nodes of the demo: each has a session
-               with a high priority, and while they start, the nodes of another test get too little CPU to keep their leases. -->
+          <!-- What takes all of the CPU on purpose, or must not miss a single deadline. -->
           <execution>
             <id>alone</id>
             <goals>

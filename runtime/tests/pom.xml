@@ -43,7 +43,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <forkCount>3</forkCount><!-- the tests wait more than they work -->
           <systemPropertyVariables>
             <ark.dist>${project.build.directory}/test-dist</ark.dist><!-- the archive below -->
           </systemPropertyVariables>

@@ -14,7 +14,7 @@
   <description>Model-checks classes that threads share. A module of its own, since Lincheck rewrites every class of its JVM.</description>
   <dependencies>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId></dependency>
-    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>3.7</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -30,7 +30,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${ark.jvm.args} ${ark.test.compiler} -Xmx1g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading</argLine>
-          <forkCount>1</forkCount>
         </configuration>
       </plugin>
     </plugins>

@@ -14,7 +14,8 @@
   <description>The proof of the core: its deterministic simulation, and the TLA+ specification checked by TLC.</description>
 
   <properties>
-    <ark.test.compiler>-XX:+TieredCompilation</ark.test.compiler><!-- the usual one: it computes for minutes -->
+    <!-- It computes for minutes, so the optimizing compiler pays. Less inlining saves much of that compiler's own time. -->
+    <ark.test.compiler>-XX:InlineSmallCode=1000 -XX:+UseTransparentHugePages</ark.test.compiler>
   </properties>
 
   <dependencies>

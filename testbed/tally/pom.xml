@@ -21,6 +21,7 @@
   <dependencies>
     <dependency><groupId>io.genericark</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>simulation</artifactId><version>${project.version}</version><type>pom</type></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>lint</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-tests</artifactId><version>${project.version}</version><type>pom</type></dependency>
   </dependencies>
 
@@ -62,6 +63,7 @@
       <id>full</id>
       <dependencies>
         <dependency><groupId>io.genericark</groupId><artifactId>interleavings</artifactId><version>${project.version}</version><type>pom</type></dependency>
+        <dependency><groupId>io.genericark</groupId><artifactId>demos</artifactId><version>${project.version}</version><type>pom</type></dependency>
         <dependency><groupId>io.genericark</groupId><artifactId>packages</artifactId><version>${project.version}</version><type>pom</type></dependency>
       </dependencies>
     </profile>

@@ -56,7 +56,7 @@ final class PassiveRpcFactory implements ServerFactory, ClientFactory {
                 return own;
             }
 
-            /** After a connection breaks, Ratis 3.3.0 does not wait even if it has nothing to send, and so spins. */
+            // After a connection breaks, Ratis 3.3.0 does not wait even if it has nothing to send, and so spins.
             @Override
             public long getWaitTimeMs() {
                 return hasAppendEntries() ? super.getWaitTimeMs() : getHeartbeatWaitTimeMs();

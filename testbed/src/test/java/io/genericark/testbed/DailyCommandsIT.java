@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of an operator's day, on three real nodes in three simulated regions. The tests build on each other. */
 @Tag("long")
-@Tag("alone")
+@Tag("demos")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DailyCommandsIT {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code aws} commands of the scenario pages, and those that {@code ark vip verify} prints, run as they are written against aws-sim. */
 @Tag("long")
-@Tag("alone")
+@Tag("demos")
 class NetworkCommandsIT {
     private static final NodeId A = new NodeId("node-a");
     private static final List<NodeId> NODES = List.of(A, new NodeId("node-b"));

@@ -26,7 +26,7 @@ import org.openqa.selenium.Keys;
  * -Dark.regenerate=true} writes them to {@code docs/images} instead.
  */
 @Tag("long")
-@Tag("alone")
+@Tag("demos")
 class PageIT {
     private static final NodeId A = new NodeId("node-a");
     private static final NodeId B = new NodeId("node-b");

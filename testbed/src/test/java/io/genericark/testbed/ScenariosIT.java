@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * store, too. In {@code mvn -Pfull verify}; {@code ark demo --scenario NAME --assert} runs one of them.
  */
 @Tag("long")
-@Tag("alone")
+@Tag("demos")
 class ScenariosIT {
     private static final List<NodeId> NODES = List.of(new NodeId("node-a"), new NodeId("node-b"), new NodeId("node-c"));
 

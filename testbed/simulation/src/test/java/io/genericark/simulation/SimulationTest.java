@@ -14,12 +14,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Every promise holds in every run. {@code -Dark.seeds=N} runs N seeds, and a quarter as many clusters of two nodes with a store; or N
  * seeds that start with {@code ark.firstSeed}. It uses {@code ark.threads} threads (0: one for each core), and continues after failures. {@code -Dark.seed=N} replays one seed
  * and prints its trace.
  */
+@ExtendWith(IdlePriority.class)
 class SimulationTest {
     private static final int BLOCK = 100;
     private static final SeedCount COUNT = new SeedCount();

@@ -2,6 +2,7 @@ package io.genericark.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.simulation.IdlePriority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * global state and ends its JVM, so each check runs in a child process; one takes seconds, and a check that hangs is
  * killed.
  */
+@ExtendWith(IdlePriority.class)
 class ProtocolSpecTest {
     private static final Path SPEC = Path.of(property("ark.root"), "docs", "spec");
     private static final Pattern STATES = Pattern.compile("(\\d+) distinct states found");
@@ -206,7 +209,9 @@ class ProtocolSpecTest {
                 Path.of(property("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC", // one worker; nearly all its objects die young
                 "-Xmx2g",
-                "-Xmn1g",
+                "-Xmn256m",
+                "-XX:+UseTransparentHugePages",
+                "-XX:InlineSmallCode=1000",
                 "-cp",
                 property("java.class.path"));
         Stream<String> tlc = Stream.of(
