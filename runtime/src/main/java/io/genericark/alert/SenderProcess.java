@@ -2,6 +2,7 @@ package io.genericark.alert;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.NodePriority;
 import java.io.File;
@@ -73,7 +74,7 @@ public final class SenderProcess implements AlertRounds.Sending {
         command.addAll(ClassArchives.options(ClassArchives.Role.SHELL));
         command.addAll(List.of(
                 "-cp",
-                property("java.class.path"),
+                ClassPath.forChildren(),
                 MAIN,
                 directory.toString(),
                 secretsDir.toString(),

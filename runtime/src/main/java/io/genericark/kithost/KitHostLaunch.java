@@ -2,6 +2,7 @@ package io.genericark.kithost;
 
 import io.genericark.kithost.host.HostSettings;
 import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
 import io.genericark.process.Mark;
 import java.io.File;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath
 
     /** A class-data archive covers only the jars at the beginning; directories occur only in development. */
     private static String jarsFirst() {
-        return Arrays.stream(property("java.class.path").split(File.pathSeparator, -1))
+        return Arrays.stream(ClassPath.forChildren().split(File.pathSeparator, -1))
                 .sorted(Comparator.comparing(entry -> !entry.endsWith(".jar")))
                 .collect(Collectors.joining(File.pathSeparator));
     }

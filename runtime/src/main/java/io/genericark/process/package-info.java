@@ -12,6 +12,7 @@
  *   <li>{@link io.genericark.process.OwnEnvironment}: variables that programs we start must not get.
  *   <li>{@link io.genericark.process.UnixDatagrams}: datagrams to a Unix socket, such as that of systemd.
  *   <li>{@link io.genericark.process.ClassArchives}: class-data archives that let our JVMs start faster.
+ *   <li>{@link io.genericark.process.ClassPath}: the jars that a node passes on to its children.
  *   <li>{@link io.genericark.process.TimeService}: whether the clock is synchronised.
  * </ul>
  *

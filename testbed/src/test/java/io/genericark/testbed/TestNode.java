@@ -10,6 +10,7 @@ import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import io.genericark.shell.command.ArkCommandLine;
@@ -122,9 +123,8 @@ final class TestNode {
             command.add("-Dark.dist=" + dist);
             command.addAll(ClassArchives.options(ClassArchives.Role.AGENT, dist));
         });
+        command.addAll(build.isPresent() ? List.of("-cp", build.get()) : classPathOptions());
         command.addAll(List.of(
-                "-cp",
-                build.isPresent() ? build.get() : classPath(),
                 "io.genericark.node.AgentMain",
                 "agent",
                 "--config",
@@ -149,15 +149,23 @@ final class TestNode {
     }
 
     /** Without a distribution the class path of the test. */
-    private static String classPath() {
+    private static List<String> classPathOptions() {
         var dist = distribution();
         return dist.isPresent()
-                ? new Installation(dist.get(), dist.get()).classPath()
-                : Objects.requireNonNull(System.getProperty("java.class.path"), "java.class.path");
+                ? new Installation(dist.get(), dist.get()).nodeClassPathOptions()
+                : List.of("-cp", ClassPath.forChildren());
     }
 
     boolean isRunning() {
         return process != null && process.isAlive();
+    }
+
+    /** Fails with the exit code and the log if it was started and has ended. */
+    void assertNotEnded() {
+        if (process != null && !process.isAlive()) {
+            throw new AssertionError(
+                    id + " has ended with " + process.exitValue() + ":\n" + String.join("\n", log.lines()));
+        }
     }
 
     Process process() {

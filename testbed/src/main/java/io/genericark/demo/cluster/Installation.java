@@ -1,5 +1,8 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.node.AgentMain;
+import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -37,6 +41,7 @@ public record Installation(Path home, Path dist) {
 
     private static final Pattern FIRST_JARS =
             Pattern.compile("/(core|jackson|jline|picocli|plugin-api|runtime|shell)-[^/]*$");
+    private static final Pattern SCRIPT_JARS = Pattern.compile("/(bc[^/]*-jdk|(icu4j|js|python|regex|truffle)-)[^/]*$");
 
     /** As the launcher {@code ark} told this process. */
     public static Installation ofThisProcess() {
@@ -56,13 +61,30 @@ public record Installation(Path home, Path dist) {
      * @param options for its JVM, beside those of every role
      */
     public List<String> command(List<String> options, String mainClass, List<String> arguments) {
+        return command(options, List.of("-cp", classPath()), mainClass, arguments);
+    }
+
+    /** The command line of {@code ark agent}. */
+    public List<String> nodeCommand(Path configuration) {
+        var options = new ArrayList<>(NODE_FLAGS);
+        options.addAll(ClassArchives.options(ClassArchives.Role.AGENT, dist));
+        return command(
+                options,
+                nodeClassPathOptions(),
+                AgentMain.class.getName(),
+                List.of("agent", "--config", configuration.toString()));
+    }
+
+    private List<String> command(
+            List<String> options, List<String> classPath, String mainClass, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(java().toString());
         command.addAll(FLAGS);
         command.addAll(options);
         command.add("-Dark.home=" + home);
         command.add("-Dark.dist=" + dist);
-        command.addAll(List.of("-cp", classPath(), mainClass));
+        command.addAll(classPath);
+        command.add(mainClass);
         command.addAll(arguments);
         return command;
     }
@@ -94,13 +116,25 @@ public record Installation(Path home, Path dist) {
         return smaller;
     }
 
-    /** The class path of a node's processes and of the shell, in the order of the launcher; the demo itself has more on its own. */
+    /** The class path of kit-host and shell, in the order of the launcher; the demo itself has more on its own. */
     public String classPath() {
+        return jars(_ -> true);
+    }
+
+    /** The JVM options that give a node its {@link ClassPath}. */
+    public List<String> nodeClassPathOptions() {
+        var isForScripts = SCRIPT_JARS.asPredicate();
+        return List.of("-D" + ClassPath.SCRIPT_JARS + "=" + jars(isForScripts), "-cp", jars(isForScripts.negate()));
+    }
+
+    private String jars(Predicate<String> wanted) {
         try (var files = Files.list(dist.resolve("lib"))) {
             return files.map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))
+                    .filter(wanted)
                     .sorted(Comparator.comparing(
                                     (String jar) -> !FIRST_JARS.matcher(jar).find())
+                            .thenComparing(jar -> SCRIPT_JARS.matcher(jar).find())
                             .thenComparing(Comparator.naturalOrder()))
                     .collect(Collectors.joining(File.pathSeparator));
         } catch (IOException e) {

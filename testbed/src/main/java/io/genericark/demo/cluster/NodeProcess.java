@@ -1,7 +1,6 @@
 package io.genericark.demo.cluster;
 
 import io.genericark.core.NodeId;
-import io.genericark.process.ClassArchives;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Signals;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * environment, by which it is found and ended. Thread-safe.
  */
 final class NodeProcess {
-    private static final String MAIN = "io.genericark.node.AgentMain";
     private static final Duration DEATH = Duration.ofSeconds(10);
 
     private final NodeId node;
@@ -68,12 +66,7 @@ final class NodeProcess {
         var command = new ArrayList<String>();
         // a session of its own: Ctrl-C at the terminal is for the demo, not for the nodes
         command.add("setsid");
-        var options = new ArrayList<>(Installation.NODE_FLAGS);
-        options.addAll(ClassArchives.options(ClassArchives.Role.AGENT, installation.dist()));
-        command.addAll(installation.command(
-                options,
-                MAIN,
-                List.of("agent", "--config", files.configuration().toString())));
+        command.addAll(installation.nodeCommand(files.configuration()));
         return command;
     }
 

@@ -1,0 +1,22 @@
+package io.genericark.process;
+
+import java.io.File;
+import java.util.Objects;
+
+/**
+ * The class path of the installation. A node runs no scripts itself, so the launcher keeps the jars of JavaScript and Python off its class
+ * path: their directories would stay in its small heap, and Netty would load and verify Python's signed BouncyCastle at each start.
+ */
+public final class ClassPath {
+    /** The system property in which the launcher names those jars. */
+    public static final String SCRIPT_JARS = "ark.script-jars";
+
+    private ClassPath() {}
+
+    /** All jars, in the order that the class-data archives of kit-host and shell expect. */
+    public static String forChildren() {
+        String own = Objects.requireNonNull(System.getProperty("java.class.path"), "java.class.path");
+        String scriptJars = System.getProperty(SCRIPT_JARS, "");
+        return scriptJars.isEmpty() ? own : own + File.pathSeparator + scriptJars;
+    }
+}
