@@ -235,11 +235,18 @@ final class ClusterBootstrap implements AutoCloseable {
     private void guarded(Step step) {
         try {
             step.run();
-        } catch (IOException | RuntimeException e) {
-            surroundings
-                    .end()
-                    .accept(ArkNode.Manner.HALTED, "this node cannot join the cluster's log: " + e.getMessage());
+        } catch (IOException e) {
+            halt(e);
+        } catch (RuntimeException e) {
+            LOG.error("unexpected error; please report it with the log", e);
+            halt(e);
         }
+    }
+
+    private void halt(Exception cause) {
+        surroundings
+                .end()
+                .accept(ArkNode.Manner.HALTED, "this node cannot join the cluster's log: " + cause.getMessage());
     }
 
     private void pass() throws IOException {

@@ -225,7 +225,9 @@ final class TestCluster implements AutoCloseable {
     /** All nodes run, hold a lease, and all say so. */
     void awaitAllJoined() {
         for (var node : nodes.values()) {
-            eventually().until(() -> isJoined(node.look()));
+            eventually()
+                    .failFast(() -> nodes.values().forEach(TestNode::assertNotEnded))
+                    .until(() -> isJoined(node.look()));
         }
     }
 

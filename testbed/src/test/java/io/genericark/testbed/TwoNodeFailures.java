@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,19 @@ abstract class TwoNodeFailures {
     private TestCluster cluster;
 
     /** Shows what the nodes wrote when a test fails. */
-    static final class Tails implements TestExecutionExceptionHandler {
+    static final class Tails implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
+        @Override
+        public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure)
+                throws Throwable {
+            handleTestExecutionException(context, failure);
+        }
+
+        @Override
+        public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure)
+                throws Throwable {
+            handleTestExecutionException(context, failure);
+        }
+
         @Override
         public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
             System.err.println(((TwoNodeFailures) context.getRequiredTestInstance()).cluster.tails());
