@@ -146,7 +146,7 @@ public final class ArkNode implements AutoCloseable {
         keeper.onState(meter::follow);
         var delays = open(new DelayHistory(directory, meter, clocks::wallMillis));
         open(new RoundTimer("delays", delays::round, DelayHistory.INTERVAL));
-        var problems = open(new NodeProblems(settings.self(), keeper::state, log::propose));
+        var problems = new NodeProblems(settings.self(), keeper::state, log::propose);
         var store = new NodeStore(settings, clocks::bootNanos, events::post);
         var forming = open(forming(log, store, problems));
         var older = new OlderPeers();
@@ -190,7 +190,7 @@ public final class ArkNode implements AutoCloseable {
         problems.ask(() -> SecretProblems.of(keeper.state(), settings.self(), settings.secretsDir()));
         problems.ask(() -> KitFileProblems.of(
                 keeper.state(), settings.self(), hands.kitHosts().kits().refused()));
-        problems.start();
+        open(new RoundTimer("problems", problems::tellWhatIsNew, NodeProblems.INTERVAL));
         var first = first(incarnation, hands.leftRunningFrom());
         var loop = new NodeLoop(
                 first,

@@ -4,12 +4,10 @@ import io.genericark.core.ClusterState;
 import io.genericark.core.Command;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -20,25 +18,19 @@ import java.util.stream.Stream;
  *
  * <p>Compares its list with the cluster's every two seconds, so that a lost proposal or a new incarnation does no harm.
  */
-public final class NodeProblems implements AutoCloseable {
-    private static final long EVERY_MILLIS = 2_000;
+public final class NodeProblems {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final NodeId self;
     private final Supplier<ClusterState> state;
     private final Consumer<Command> propose;
     private final TreeMap<String, List<Diagnostic>> bySource = new TreeMap<>();
     private final List<Supplier<List<Diagnostic>>> asked = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("problems").daemon().factory());
 
     NodeProblems(NodeId self, Supplier<ClusterState> state, Consumer<Command> propose) {
         this.self = self;
         this.state = state;
         this.propose = propose;
-    }
-
-    void start() {
-        var _ = timer.scheduleWithFixedDelay(this::tellWhatIsNew, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Replaces the problems of one part of the node, named by {@code source}; an empty list when there are none. */
@@ -63,10 +55,5 @@ public final class NodeProblems implements AutoCloseable {
         if (node != null && !node.problems().equals(now)) {
             propose.accept(new Command.ReportNode(self, node.incarnation(), now));
         }
-    }
-
-    @Override
-    public void close() {
-        timer.shutdownNow();
     }
 }
