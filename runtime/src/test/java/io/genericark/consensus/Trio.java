@@ -3,13 +3,12 @@ package io.genericark.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.FreePort;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Peers in this process, three as a rule, each with a directory, a {@link Journal} and the reasons for which it failed. */
@@ -71,18 +71,11 @@ public final class Trio implements AutoCloseable {
         return trio;
     }
 
-    private static List<ConsensusSettings.Peer> peers(List<String> names) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        List<ConsensusSettings.Peer> peers = new ArrayList<>();
-        for (String name : names) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            sockets.add(socket);
-            peers.add(new ConsensusSettings.Peer(new PeerId(name), "127.0.0.1", socket.getLocalPort(), 0));
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return peers;
+    private static List<ConsensusSettings.Peer> peers(List<String> names) {
+        var ports = IntStream.generate(FreePort::next).distinct().iterator();
+        return names.stream()
+                .map(name -> new ConsensusSettings.Peer(new PeerId(name), "127.0.0.1", ports.nextInt(), 0))
+                .toList();
     }
 
     public List<PeerId> ids() {

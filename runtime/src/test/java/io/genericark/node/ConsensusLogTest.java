@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.FreePort;
 import io.genericark.codec.SubmitResult;
 import io.genericark.consensus.ConsensusListener;
 import io.genericark.consensus.ConsensusSettings;
@@ -19,8 +20,6 @@ import io.genericark.core.Timing;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,10 +82,7 @@ class ConsensusLogTest {
     }
 
     private ConsensusSettings settings() throws IOException {
-        int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePort.next();
         var self = new PeerId(A.value());
         return new ConsensusSettings(
                 "test",

@@ -2,11 +2,11 @@ package io.genericark.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,9 +33,7 @@ final class Adapted implements AutoCloseable {
     /** Installs everything on all nodes. */
     Adapted(TestCluster cluster) throws IOException, InterruptedException {
         this.cluster = cluster;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        port = new FreePorts().next();
         var lock = cluster.node(TestCluster.A).home().resolveSibling("job.lock");
         for (var node : cluster.nodes()) {
             addNetwork(node);

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ class NginxIT {
     private void setUp(ScriptCluster cluster) throws IOException {
         var ofNodes = new TreeMap<NodeId, SortedMap<String, String>>();
         for (var node : ScriptCluster.NODES) {
-            ports.put(node, freePort());
+            ports.put(node, new FreePorts().next());
             configure(node);
             ofNodes.put(
                     node,
@@ -108,12 +108,6 @@ class NginxIT {
 
     private String url(NodeId node) {
         return "http://127.0.0.1:" + ports.get(node) + "/";
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private void configure(NodeId node) throws IOException {

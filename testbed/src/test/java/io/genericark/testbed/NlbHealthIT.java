@@ -14,13 +14,12 @@ import io.genericark.core.Policy;
 import io.genericark.core.Resource;
 import io.genericark.core.Switchback;
 import io.genericark.core.Tag;
+import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +45,8 @@ class NlbHealthIT {
     private static final Policy POLICY =
             new Policy(1_000, 1, 60_000, 30_000, 15_000, 60_000, LocalRecovery.ON, Switchback.INTELLIGENT);
 
-    private final int portA = freePort();
-    private final int portB = freePort();
+    private final int portA = new FreePorts().next();
+    private final int portB = new FreePorts().next();
 
     @TempDir
     private Path directory;
@@ -184,15 +183,6 @@ class NlbHealthIT {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

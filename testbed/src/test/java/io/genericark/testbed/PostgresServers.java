@@ -3,11 +3,10 @@ package io.genericark.testbed;
 import static io.genericark.testbed.TestCluster.eventually;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,13 +32,7 @@ final class PostgresServers implements AutoCloseable {
         Files.setOwner(Files.createDirectories(sockets()), owner);
         for (var node : nodes) {
             Files.setOwner(Files.createDirectories(data(node).resolveSibling(".")), owner);
-            ports.put(node, freePort());
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+            ports.put(node, new FreePorts().next());
         }
     }
 

@@ -13,14 +13,15 @@ import java.util.concurrent.ThreadLocalRandom;
  * Ports of the loopback address that nobody uses. Taken from below the range from which the kernel serves clients, so that
  * a node finds its port free again when it is started anew.
  */
-final class FreePorts {
+public final class FreePorts {
     private static final int LOWEST = 20_000;
     private static final int HIGHEST = 32_000;
     private static final int ATTEMPTS = 1_000;
 
     private final Set<Integer> given = new HashSet<>();
 
-    int next() {
+    /** One that is free now for TCP and UDP, and that this object has not returned before. */
+    public int next() {
         for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
             var port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
             if (given.add(port) && isFree(port)) {
