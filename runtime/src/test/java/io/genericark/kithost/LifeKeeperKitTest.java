@@ -67,11 +67,9 @@ class LifeKeeperKitTest {
     @BeforeAll
     void startHost(@TempDir Path given) throws IOException {
         directory = given;
-        Path sample = Path.of(String.valueOf(System.getProperty("ark.root", "..")), "scripts", "lifekeeper-sample");
         Files.createDirectories(directory.resolve("scripts"));
         Files.createSymbolicLink(
-                directory.resolve("scripts/lifekeeper-sample"),
-                sample.toAbsolutePath().normalize());
+                directory.resolve("scripts/lifekeeper-sample"), SampleKits.DIRECTORY.resolve("lifekeeper-sample"));
         ScriptFiles scripts = new ScriptFiles(directory);
         for (KitAction action : List.of(RESTORE, REMOVE, QUICK_CHECK, RECOVER)) {
             scripts.executable("asks", action.word(), "eval \"$ARK_PARAM_INFO\" > '" + directory + "/said' 2>&1");

@@ -35,9 +35,7 @@ class SampleKitsTest {
     @BeforeAll
     void startHost(@TempDir Path given) throws IOException {
         directory = given;
-        Path samples =
-                Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("scripts");
-        host = new HostUnderTest(directory, samples, Python.SYSTEM);
+        host = new HostUnderTest(directory, SampleKits.DIRECTORY, Python.SYSTEM);
     }
 
     @AfterAll

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is said of ctx in types and docs is what scripts are given, and the samples keep to it. */
 class ScriptTypesTest {
 
-    private static final Path SCRIPTS =
-            Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."), "scripts");
+    private static final Path SCRIPTS = SampleKits.DIRECTORY;
     private static final Pattern TYPESCRIPT_MEMBER = Pattern.compile("(?m)^    (?:readonly )?(\\w+)[(:<]");
     private static final Pattern PYTHON_MEMBER = Pattern.compile("(?m)^    (?:def )?(\\w+)[(:]");
     private static final Pattern DOCUMENTED = Pattern.compile("`(\\w+)[^`]*`");

@@ -3,10 +3,9 @@ package io.genericark.testbed;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -34,10 +33,12 @@ final class ProcFiles {
     }
 
     static Optional<String> variable(long pid, String name) {
-        return Arrays.stream(read(pid, "environ").split("\0"))
-                .filter(line -> line.startsWith(name + "="))
-                .map(line -> line.substring(name.length() + 1))
-                .findFirst();
+        var environment = '\0' + read(pid, "environ") + '\0';
+        var key = '\0' + name + '=';
+        var at = environment.indexOf(key);
+        return at < 0
+                ? Optional.empty()
+                : Optional.of(environment.substring(at + key.length(), environment.indexOf('\0', at + 1)));
     }
 
     /** {@code R}, {@code S}, {@code T} for stopped, {@code Z} for a zombie; a blank for a process that is gone. */
@@ -61,8 +62,8 @@ final class ProcFiles {
     }
 
     private static String read(long pid, String file) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(pid), file), StandardCharsets.ISO_8859_1);
+        try (var in = new FileInputStream("/proc/" + pid + "/" + file)) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException gone) {
             return "";
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.api.FreePort;
 import io.genericark.authoring.conformance.Result.Verdict;
+import io.genericark.kithost.SampleKits;
 import io.genericark.kithost.script.Python;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,9 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses real kit-hosts: the samples keep every promise, and a kit that breaks one gets a report that names it. */
 class ConformanceTest {
-
-    private static final Path SAMPLES =
-            Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("scripts");
 
     @TempDir
     private Path directory;
@@ -295,18 +293,18 @@ class ConformanceTest {
         return scripts;
     }
 
-    private Subject sample(String kit, Map<String, String> parameters, Map<String, String> second) {
+    private Subject sample(String kit, Map<String, String> parameters, Map<String, String> second) throws IOException {
         return new Subject(
                 kit,
                 "",
                 new TreeMap<>(parameters),
                 new TreeMap<>(second),
-                SAMPLES,
+                SampleKits.only(kit, directory),
                 directory,
                 directory.resolve("no-secrets"),
                 List.of(),
                 Optional.empty(),
-                Python.SYSTEM); // starts at once; needed for another sample, which is in Python
+                Python.AUTO);
     }
 
     private static Subject broken(Subject subject, String... command) {

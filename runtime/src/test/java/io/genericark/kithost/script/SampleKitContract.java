@@ -13,6 +13,7 @@ import io.genericark.authoring.conformance.Promises;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
+import io.genericark.kithost.SampleKits;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.protocol.RefusedFile;
 import io.genericark.process.Mark;
@@ -42,8 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class SampleKitContract extends RecoveryKitContract {
 
-    private static final Path SCRIPTS =
-            Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("scripts");
     private static final Map<Python, ScriptKits> SCRIPT_KITS = new HashMap<>();
 
     private final String tag = "contract-" + UUID.randomUUID();
@@ -81,7 +80,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
     private static ScriptKits scriptKits(Python python) {
         Path output = untilTheEnd().directory();
         Mark run = new Mark("ARK_RUN", output.toString());
-        return new ScriptKits(SCRIPTS, new Children(output, run), python, output.resolve("copies"));
+        return new ScriptKits(SampleKits.DIRECTORY, new Children(output, run), python, output.resolve("copies"));
     }
 
     /** All classes of tests use the same kits. */
@@ -155,7 +154,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
     /** With a real kit-host and a real guard, and a second resource next to the first. */
     @Test
     @Tag("long")
-    final void arkKitTestFindsNoFault(@TempDir Path work) throws Exception {
+    final void arkKitTestFindsNoFault(@TempDir Path work, @TempDir Path samples) throws Exception {
         Path none = directory.resolve("none");
         Optional<Path> pidFile = pidFile(); // of the first: the second has not been put in place yet
         Subject subject = new Subject(
@@ -163,7 +162,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
                 "",
                 new TreeMap<>(parameters),
                 new TreeMap<>(secondParameters()),
-                SCRIPTS,
+                SampleKits.only(kit.descriptor().name(), samples),
                 none,
                 none,
                 List.of(),

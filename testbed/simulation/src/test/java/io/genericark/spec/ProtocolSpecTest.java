@@ -35,6 +35,9 @@ class ProtocolSpecTest {
     private static final Pattern GUARD = Pattern.compile("\"(\\w+)\"");
     private static final Pattern MODULE = Pattern.compile("(?m)^\\\\\\* MODULE (\\w+)$");
     private static final long HANGS_MINUTES = 10;
+    private static final String LONG_RUN = "-XX:InlineSmallCode=1000";
+    /** A counterexample is found before optimised code pays. */
+    private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
 
     /** One configuration file of {@code docs/spec}, and the promise that it checks. */
     record Model(String name, String promise) {
@@ -134,7 +137,7 @@ class ProtocolSpecTest {
     }
 
     private static void assertHolds(Model model, Path work) throws Exception {
-        String output = check(model.module(), model.configuration(), work);
+        String output = check(model.module(), model.configuration(), LONG_RUN, work);
 
         assertThat(output).contains("Model checking completed. No error has been found.");
         System.out.printf("spec: %s: %d distinct states%n", model, distinctStates(output));
@@ -144,7 +147,7 @@ class ProtocolSpecTest {
     @ParameterizedTest(name = "{0}")
     @FieldSource("REMOVALS")
     void isNeeded(Removal removal, @TempDir Path work) throws Exception {
-        String output = check(removal.model().module(), removal.configuration(), work);
+        String output = check(removal.model().module(), removal.configuration(), SHORT_RUN, work);
 
         assertThat(output).contains("Invariant AtMostOneActs is violated.");
         System.out.printf(
@@ -185,11 +188,11 @@ class ProtocolSpecTest {
         return Objects.requireNonNull(System.getProperty(name), name);
     }
 
-    private static String check(String module, String configuration, Path work) throws Exception {
+    private static String check(String module, String configuration, String jit, Path work) throws Exception {
         Path output = work.resolve("output.txt");
         Files.writeString(work.resolve("model.cfg"), configuration);
         Files.copy(SPEC.resolve(module + ".tla"), work.resolve(module + ".tla"));
-        Process tlc = new ProcessBuilder(command(module))
+        Process tlc = new ProcessBuilder(command(module, jit))
                 .directory(work.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -204,14 +207,14 @@ class ProtocolSpecTest {
         return Files.readString(output);
     }
 
-    private static List<String> command(String module) {
+    private static List<String> command(String module, String jit) {
         Stream<String> jvm = Stream.of(
                 Path.of(property("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC", // one worker; nearly all its objects die young
                 "-Xmx2g",
                 "-Xmn256m",
                 "-XX:+UseTransparentHugePages",
-                "-XX:InlineSmallCode=1000",
+                jit,
                 "-cp",
                 property("java.class.path"));
         Stream<String> tlc = Stream.of(
