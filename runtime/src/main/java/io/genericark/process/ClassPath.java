@@ -16,7 +16,7 @@ public final class ClassPath {
     /** All jars, in the order that the class-data archives of kit-host and shell expect. */
     public static String forChildren() {
         String own = Objects.requireNonNull(System.getProperty("java.class.path"), "java.class.path");
-        String scriptJars = System.getProperty(SCRIPT_JARS, "");
+        String scriptJars = Objects.requireNonNullElse(System.getProperty(SCRIPT_JARS), "");
         return scriptJars.isEmpty() ? own : own + File.pathSeparator + scriptJars;
     }
 }
