@@ -57,8 +57,9 @@ class NginxIT {
 
     private void setUp(ScriptCluster cluster) throws IOException {
         var ofNodes = new TreeMap<NodeId, SortedMap<String, String>>();
+        var freePorts = new FreePorts();
         for (var node : ScriptCluster.NODES) {
-            ports.put(node, new FreePorts().next());
+            ports.put(node, freePorts.next());
             configure(node);
             ofNodes.put(
                     node,

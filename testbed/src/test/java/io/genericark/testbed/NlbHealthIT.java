@@ -45,8 +45,9 @@ class NlbHealthIT {
     private static final Policy POLICY =
             new Policy(1_000, 1, 60_000, 30_000, 15_000, 60_000, LocalRecovery.ON, Switchback.INTELLIGENT);
 
-    private final int portA = new FreePorts().next();
-    private final int portB = new FreePorts().next();
+    private final FreePorts freePorts = new FreePorts();
+    private final int portA = freePorts.next();
+    private final int portB = freePorts.next();
 
     @TempDir
     private Path directory;

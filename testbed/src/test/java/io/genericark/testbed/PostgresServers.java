@@ -30,9 +30,10 @@ final class PostgresServers implements AutoCloseable {
         this.root = root;
         var owner = root.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER);
         Files.setOwner(Files.createDirectories(sockets()), owner);
+        var freePorts = new FreePorts();
         for (var node : nodes) {
             Files.setOwner(Files.createDirectories(data(node).resolveSibling(".")), owner);
-            ports.put(node, new FreePorts().next());
+            ports.put(node, freePorts.next());
         }
     }
 

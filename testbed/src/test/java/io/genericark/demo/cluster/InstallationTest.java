@@ -19,7 +19,7 @@ class InstallationTest {
     private static final Path PROJECT = Path.of(String.valueOf(System.getProperty("ark.root")));
 
     @Test
-    void nodesOfTheDemoAndOfTestsStartAsTheLauncherStartsThem(@TempDir Path home) throws Exception {
+    void theNodeCommandHasTheArgumentsOfTheLauncher(@TempDir Path home) throws Exception {
         var program = withJars(home, "auth-2", "bcprov-jdk18on-1", "core-1", "js-language-25", "json-25");
         var command = program.nodeCommand(Path.of("ark.conf"));
 
