@@ -309,9 +309,9 @@ class ContainmentTest {
 
         FromHost.Finished finished = host.run(misdeed.kit(), RESTORE, tag, Map.of(), 1, misdeed.timeoutMillis);
 
-        assertThat(finished.outcome()).as(finished.reason()).isEqualTo(misdeed.outcome);
+        assertThat(finished.outcome()).as("%s: %s", misdeed, finished.reason()).isEqualTo(misdeed.outcome);
         assertThat(finished.reason())
-                .as(() -> host.lastLinesOf(tag))
+                .as(() -> misdeed + ": " + finished.reason() + "\n" + host.lastLinesOf(tag))
                 .contains(misdeed.reason())
                 .hasSizeLessThan(3_000);
         assertThat(host.processesOf(tag)).isEmpty();
@@ -330,7 +330,9 @@ class ContainmentTest {
 
         boolean saysFailed = misdeed.language == Language.EXECUTABLE && misdeed.outcome == Outcome.BROKEN;
         Outcome unclear = misdeed.outcome == Outcome.TIMED_OUT ? Outcome.UNANSWERED : Outcome.UNKNOWN;
-        assertThat(finished.outcome()).as(finished.reason()).isEqualTo(saysFailed ? Outcome.FAILED : unclear);
+        assertThat(finished.outcome())
+                .as("%s: %s", misdeed, finished.reason())
+                .isEqualTo(saysFailed ? Outcome.FAILED : unclear);
         assertThat(host.processesOf(tag)).isEmpty();
     }
 

@@ -132,7 +132,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     String lastLinesOf(String tag) {
         List<String> lines = log.stream()
                 .filter(line -> line.tag().equals(tag))
-                .map(FromHost.LogLine::text)
+                .map(line -> "%.200s".formatted(line.text()))
                 .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
     }

@@ -38,6 +38,10 @@ class JarKitTest {
                     switch (ctx.parameters().text("do")) {
                         case "sleep" -> { try { Thread.sleep(600_000); } catch (InterruptedException e) {
                             throw new KitException(KitException.Kind.INDETERMINATE, "call", "interrupted", ""); } }
+                        case "give-up" -> { var late = new KitException(KitException.Kind.TRANSIENT, "call", "no answer", "");
+                            long end = ctx.timeLeft().toMillis() * 1_000_000 + System.nanoTime();
+                            while (System.nanoTime() < end) { Thread.onSpinWait(); }
+                            throw late; }
                         case "loop" -> { while (true) { Thread.onSpinWait(); } }
                         case "exit" -> System.exit(3);
                         case "print" -> { System.out.println("{\\"type\\":\\"finished\\"}"); System.out.println("x".repeat(100_000)); }
@@ -113,6 +117,15 @@ class JarKitTest {
         assertThat(restore("odd", 30_000).outcome()).isEqualTo(Outcome.BROKEN);
         assertThat(restore("deep", 30_000).reason()).contains("StackOverflowError");
         assertThat(restore("sleep", 300).outcome()).isEqualTo(Outcome.TIMED_OUT);
+    }
+
+    @Test
+    void aKitThatGivesUpAfterTheMillisecondsThatWereLeftHasTimedOut() {
+        assertThat(restore("nothing", 30_000).outcome()).isEqualTo(Outcome.OK); // the kit is loaded
+
+        for (int race = 0; race < 20; race++) { // between the kit and the timer of the kit-host
+            assertThat(restore("give-up", 20).outcome()).isEqualTo(Outcome.TIMED_OUT);
+        }
     }
 
     @Test

@@ -164,19 +164,13 @@ record Commands(List<String> before, List<Path> directories) {
         return new KitException(call.cutOff(), call.what(), why, "");
     }
 
-    /** Does nothing if the process has ended. Gives a killed process a moment to disappear. */
+    /** Does nothing if the process has ended. Gives a killed process a moment to disappear, also after an interrupt. */
     private static void end(Process process) {
         if (process.isAlive()) {
             process.destroyForcibly();
-            boolean interrupted = Thread.interrupted();
-            try {
-                process.waitFor(GRACE.toNanos(), TimeUnit.NANOSECONDS);
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            process.onExit()
+                    .completeOnTimeout(process, GRACE.toNanos(), TimeUnit.NANOSECONDS)
+                    .join();
         }
     }
 }

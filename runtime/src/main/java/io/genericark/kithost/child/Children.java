@@ -5,6 +5,7 @@ import io.genericark.process.ControlGroups;
 import io.genericark.process.LoginScopes;
 import io.genericark.process.Mark;
 import io.genericark.process.Signals;
+import io.genericark.process.Uninterruptibly;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,10 +36,9 @@ import org.slf4j.LoggerFactory;
 public final class Children {
 
     private static final Logger LOG = LoggerFactory.getLogger(Children.class);
-    private static final Duration TERM_GRACE = Duration.ofMillis(500);
-    private static final Duration KILL_GRACE = Duration.ofSeconds(1);
+    private static final Termination TERMINATION = new Termination(Duration.ofMillis(500), Duration.ofSeconds(1));
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
-    private static final long SLICE_MILLIS = 200;
+    private static final long SLICE_NANOS = 200_000_000;
     private static final File NULL = new File("/dev/null");
 
     private final Path outputDirectory;
@@ -149,7 +149,7 @@ public final class Children {
             return result;
         } finally {
             talker.interrupt(); // stops its current work for the child
-            awaitEnd(talker);
+            Uninterruptibly.await(talker::join, LAST_WORDS);
         }
     }
 
@@ -159,14 +159,6 @@ public final class Children {
             conversation.talk(fromChild, toChild);
         } catch (IOException e) {
             LOG.debug("conversation with a child: {}", e.toString()); // it has ended
-        }
-    }
-
-    private static void awaitEnd(Thread talker) {
-        try {
-            talker.join(KILL_GRACE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -180,14 +172,14 @@ public final class Children {
         try {
             ChildResult.Ending ending = await(process, output, command.timeout());
             if (ending != ChildResult.Ending.EXITED) {
-                end(process);
+                TERMINATION.end(process);
             }
             int exitCode = process.isAlive() ? -1 : process.exitValue();
             var secrets = command.secretEnvironment().values();
             return new ChildResult(
                     ending, exitCode, Output.tail(output.out(), secrets), Output.tail(output.err(), secrets));
         } catch (InterruptedException e) {
-            end(process);
+            TERMINATION.end(process);
             throw e;
         } finally {
             logins.ifPresent(watch -> watch.end(Containment.isEmpty(command)));
@@ -259,34 +251,16 @@ public final class Children {
             throws InterruptedException {
         long deadline = Boottime.nanos() + timeout.toNanos();
         while (true) {
-            long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadline - Boottime.nanos());
-            if (process.waitFor(Math.clamp(leftMillis, 0, SLICE_MILLIS), TimeUnit.MILLISECONDS)) {
+            long leftNanos = deadline - Boottime.nanos();
+            if (process.waitFor(Math.clamp(leftNanos, 0, SLICE_NANOS), TimeUnit.NANOSECONDS)) {
                 return ChildResult.Ending.EXITED;
             }
             if (output.isTooLong()) {
                 return ChildResult.Ending.FLOODED;
             }
-            if (leftMillis <= 0) {
+            if (leftNanos <= 0) {
                 return ChildResult.Ending.TIMED_OUT;
             }
-        }
-    }
-
-    /** Sends the group SIGTERM and, after a grace period, SIGKILL, even when the leader has already ended. */
-    private static void end(Process process) {
-        Signals.group(process.pid(), Signals.Signal.TERM);
-        process.toHandle().destroy(); // also reaches a child without its own group yet; pipes stay open
-        awaitQuietly(process, TERM_GRACE);
-        Signals.group(process.pid(), Signals.Signal.KILL);
-        process.toHandle().destroyForcibly();
-        awaitQuietly(process, KILL_GRACE);
-    }
-
-    private static void awaitQuietly(Process process, Duration grace) {
-        try {
-            process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

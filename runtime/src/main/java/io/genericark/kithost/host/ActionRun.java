@@ -246,10 +246,10 @@ final class ActionRun implements HostContext {
         return checked;
     }
 
+    /** Rounded up to whole milliseconds, so that the action has timed out after a wait of that many. */
     @Override
     public Duration timeLeft() {
-        Duration left = Duration.ofMillis(request.timeoutMillis()).minus(elapsed());
-        return left.isNegative() ? Duration.ZERO : left;
+        return Duration.ofMillis(Math.max(0, request.timeoutMillis() - elapsed().toMillis()));
     }
 
     @Override

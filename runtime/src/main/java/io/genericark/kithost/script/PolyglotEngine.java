@@ -1,6 +1,7 @@
 package io.genericark.kithost.script;
 
 import io.genericark.api.KitException;
+import io.genericark.process.Uninterruptibly;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +20,6 @@ import org.graalvm.polyglot.PolyglotException;
  */
 final class PolyglotEngine {
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
     private static final long STACK_BYTES = 16 * 1024 * 1024; // address space for recursion in guest code
 
     private final Language language;
@@ -142,17 +142,8 @@ final class PolyglotEngine {
             thread.interrupt(); // stops a call into the host
             Thread closer = Thread.ofPlatform().name("guest-close").daemon().start(() -> context.close(true));
             long deadline = System.nanoTime() + endWithin.toNanos();
-            boolean interrupted = false;
-            while ((thread.isAlive() || closer.isAlive()) && System.nanoTime() < deadline) {
-                try {
-                    (thread.isAlive() ? thread : closer).join(LOOK_AGAIN);
-                } catch (InterruptedException e) {
-                    interrupted = true; // it is already being stopped
-                }
-            }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            Uninterruptibly.await(thread::join, endWithin);
+            Uninterruptibly.await(closer::join, Duration.ofNanos(deadline - System.nanoTime()));
         }
     }
 
