@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The contract of every kit, as tests. Extend this class in a kit's test and supply the kit, a resource, and a way to break the
@@ -16,6 +18,12 @@ import org.junit.jupiter.api.Test;
  * JUnit 5 and AssertJ but no runtime. {@code ark kit test} runs further tests on the finished jar.
  */
 public abstract class RecoveryKitContract {
+
+    private boolean testHasBegun;
+
+    /** JUnit calls this only when every {@code @BeforeEach} method has succeeded. */
+    @RegisterExtension
+    final BeforeTestExecutionCallback noteThatTheTestBegins = context -> testHasBegun = true;
 
     /** The kit under test; the same instance throughout a test. */
     protected abstract RecoveryKit kit() throws Exception;
@@ -49,9 +57,13 @@ public abstract class RecoveryKitContract {
         return false;
     }
 
+    /** After a set-up that was skipped or has failed, there may be no kit or resource, and no test has restored anything. */
     @AfterEach
     final void takeOutOfService() throws Exception {
-        kit().remove(resource());
+        if (testHasBegun) {
+            testHasBegun = false;
+            kit().remove(resource());
+        }
     }
 
     @Test

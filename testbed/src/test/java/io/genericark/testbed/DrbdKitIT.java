@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -57,7 +57,11 @@ class DrbdKitIT {
     private static final String BOTH_CURRENT = "[ $(kit dataCheck | grep -c current) = 2 ]";
 
     private Path directory;
+
+    @AutoClose
     private DrbdGuest one;
+
+    @AutoClose
     private DrbdGuest two;
 
     @BeforeAll
@@ -85,12 +89,6 @@ class DrbdKitIT {
         var file = directory.resolve("files").resolve(name);
         Files.createDirectories(file.resolveSibling("."));
         Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    @AfterAll
-    void unplug() {
-        one.close();
-        two.close();
     }
 
     @Test

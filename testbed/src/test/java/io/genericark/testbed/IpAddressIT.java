@@ -20,12 +20,15 @@ class IpAddressIT {
             "ark-ip-it-" + ProcessHandle.current().pid();
     private static final Path IP = Path.of("/usr/sbin/ip");
 
+    private static boolean hasNetwork;
+
     @BeforeAll
     static void makeNetwork() throws Exception {
         Debian.need(IP, "iproute2");
         Debian.need(Path.of("/usr/bin/arping"), "iputils-arping");
         assumeTrue(TestNode.distribution().isPresent(), "there is no distribution; mvn package makes it");
         ip("netns", "add", NAMESPACE);
+        hasNetwork = true;
         ip("-n", NAMESPACE, "link", "add", "left", "type", "veth", "peer", "name", "right");
         ip("-n", NAMESPACE, "link", "set", "left", "up");
         ip("-n", NAMESPACE, "link", "set", "right", "up");
@@ -34,7 +37,9 @@ class IpAddressIT {
 
     @AfterAll
     static void endNetwork() throws Exception {
-        Debian.run(60, List.of(IP.toString(), "netns", "del", NAMESPACE));
+        if (hasNetwork) {
+            Debian.run(60, List.of(IP.toString(), "netns", "del", NAMESPACE));
+        }
     }
 
     @Test

@@ -26,6 +26,8 @@ class FilesystemTest extends RecoveryKitContract {
     @BeforeAll
     static void requireAgent() {
         Installed.agents("Filesystem");
+        Installed.require("/usr/sbin/modprobe", "/sbin/modprobe"); // the agent refuses to run without these two
+        Installed.require("/usr/bin/fuser", "/bin/fuser");
     }
 
     @BeforeEach

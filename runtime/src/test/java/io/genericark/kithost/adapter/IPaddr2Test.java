@@ -22,19 +22,25 @@ class IPaddr2Test extends RecoveryKitContract {
 
     private static final String NAMESPACE = "ark-ip-" + ProcessHandle.current().pid();
 
+    private static boolean hasNetwork;
+
     private Machine machine;
 
     @BeforeAll
     static void makeNetwork() throws Exception {
         Installed.agents("IPaddr2");
+        Installed.require("/usr/sbin/ip", "/sbin/ip");
         Machine.run("ip", "netns", "add", NAMESPACE);
+        hasNetwork = true;
         inside("ip link add left type veth peer name right && ip link set left up && ip link set right up"
                 + " && ip addr add 10.91.0.1/24 dev left");
     }
 
     @AfterAll
     static void endNetwork() throws Exception {
-        new ProcessBuilder("ip", "netns", "del", NAMESPACE).start().waitFor();
+        if (hasNetwork) {
+            Machine.run("ip", "netns", "del", NAMESPACE);
+        }
     }
 
     @BeforeEach
