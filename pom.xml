@@ -70,7 +70,7 @@
     <snmp4j.version>3.13.2</snmp4j.version>
     <tlatools.version>1.1.0</tlatools.version>
 
-    <!-- Options every JVM of ours runs with; each is explained in docs/adr/0001-build-and-jvm.md. -->
+    <!-- Options every JVM of ours runs with; each is explained in docs/internals/adr/0001-build-and-jvm.md. -->
     <ark.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dpolyglot.engine.WarnInterpreterOnly=false</ark.jvm.args>
     <!-- JUnit tag of tests that only mvn -Pfull verify runs: they take long, and are variants of what every build runs. -->
     <ark.left.out>long</ark.left.out>

@@ -1,6 +1,6 @@
 # Alert rules for Generic ARK. Each description ends with the command to type next.
 # Every node reports what its cluster has agreed on, so the rules combine the nodes: there is one alert, not one from each.
-# docs/monitoring.md explains how to use this file. To test it: promtool test rules prometheus-rules-test.yml
+# docs/operate/monitoring.md explains how to use this file. To test it: promtool test rules prometheus-rules-test.yml
 groups:
   - name: ark-services
     rules:

@@ -61,7 +61,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Binary compatibility with the release whose jar is kept there; docs/adr/0001-build-and-jvm.md says how. -->
+      <!-- Binary compatibility with the release whose jar is kept there; docs/internals/adr/0001-build-and-jvm.md says how. -->
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>

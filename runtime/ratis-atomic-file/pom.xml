@@ -12,5 +12,5 @@
   <!-- A node's class path is sorted by name, and this jar must come before ratis-common. -->
   <artifactId>ratis-atomic-file</artifactId>
   <name>ratis-atomic-file</name>
-  <description>Replaces one class of Apache Ratis, which empties a file when the disk is full. See docs/adr/0003-ratis-damage.md.</description>
+  <description>Replaces one class of Apache Ratis, which empties a file when the disk is full. See docs/internals/adr/0003-ratis-damage.md.</description>
 </project>

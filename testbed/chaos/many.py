@@ -1,4 +1,4 @@
-"""Measures how long a real cluster takes to stop many services and to start them elsewhere. See docs/performance.md."""
+"""Measures how long a real cluster takes to stop many services and to start them elsewhere. See docs/internals/performance.md."""
 
 import argparse
 import os

@@ -1,4 +1,4 @@
-"""Measures single figures of the scoreboard on a real cluster. See docs/reliability.md."""
+"""Measures single figures of the scoreboard on a real cluster. See docs/internals/testing.md."""
 
 import argparse
 import os

@@ -4,7 +4,7 @@ import itertools
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-# How long a machine may act after a pause: a heartbeat and the release time, as "What remains" in docs/failure-model.md says.
+# How long a machine may act after a pause: a heartbeat and the release time, as "What remains" in docs/internals/failure-model.md says.
 GRACE_AFTER_PAUSE = {"web": 0.25 + 0.5, "db": 0.25 + 3, "app": 0.25 + 3}
 GRACE_BEFORE_PAUSE = 0.75  # a service that reads the clock just before a pause appends that line after it
 

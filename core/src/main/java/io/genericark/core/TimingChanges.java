@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * </pre>
  *
  * A lease is as long as the timing of the version that a majority has acknowledged. Until a majority has confirmed that its
- * promises under the last version have run out, promises cover both timings, and guards stay within both (docs/adr/0012).
+ * promises under the last version have run out, promises cover both timings, and guards stay within both (docs/internals/adr/0012).
  */
 final class TimingChanges {
     private TimingChanges() {}

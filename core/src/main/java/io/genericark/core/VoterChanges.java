@@ -5,7 +5,7 @@ package io.genericark.core;
  *
  * <p>Any majority of one set shares a voter with any majority of the next set; for sets further apart this is not certain.
  * Therefore the next change is accepted only after a majority of the new set has confirmed the last one, and a voter
- * confirms only after every promise that it gave under an earlier set has run out (docs/adr/0002).
+ * confirms only after every promise that it gave under an earlier set has run out (docs/internals/adr/0002).
  */
 final class VoterChanges {
     private VoterChanges() {}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The contract of every kit, as tests. Extend this class in a kit's test and supply the kit, a resource, and a way to break the
  * resource from outside. The kit and its resource must be new for each test.
  *
- * <p>Published for vendors as the {@code tests} jar of plugin-api; {@code docs/java-kits.md} has a complete example. It needs
+ * <p>Published for vendors as the {@code tests} jar of plugin-api; {@code docs/kits/java.md} has a complete example. It needs
  * JUnit 5 and AssertJ but no runtime. {@code ark kit test} runs further tests on the finished jar.
  */
 public abstract class RecoveryKitContract {

@@ -44,7 +44,7 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
             return new Never(
                     "there is no majority without " + node + ": the cluster has " + voters
                             + " voters, so the other node would stop its services",
-                    "add a third vote, see docs/two-nodes.md; or accept that: systemctl stop ark");
+                    "add a third vote, see docs/guides/two-nodes.md; or accept that: systemctl stop ark");
         }
         var away = others.stream().filter(other -> !staysWithout(node, other)).toList();
         var votes = store == 0 ? 0 : report.store().votes();

@@ -40,7 +40,7 @@ final class KeyFileCheck {
                     where,
                     "a key in " + file + " has only a few different characters",
                     "an attacker who records one heartbeat can guess such a key",
-                    "replace it; the cluster can keep running, see docs/cluster-key.md");
+                    "replace it; the cluster can keep running, see docs/operate/security.md");
         }
     }
 

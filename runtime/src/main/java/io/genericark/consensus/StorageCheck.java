@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks a peer's files before Ratis opens them: repairs what a crash or a full disk can leave, a torn last entry and a term behind the
- * log's, and rejects everything else with an explanation. What Ratis alone would do in each case is in docs/adr/0003-ratis-damage.md.
+ * log's, and rejects everything else with an explanation. What Ratis alone would do in each case is in docs/internals/adr/0003-ratis-damage.md.
  */
 final class StorageCheck {
     private static final Logger LOG = LoggerFactory.getLogger(StorageCheck.class);

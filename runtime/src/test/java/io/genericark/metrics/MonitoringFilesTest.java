@@ -67,7 +67,7 @@ class MonitoringFilesTest {
 
     @Test
     void thePageListsEveryMetric() throws IOException {
-        assertThat(rows(Files.readString(ROOT.resolve("docs/monitoring.md"))))
+        assertThat(rows(Files.readString(ROOT.resolve("docs/operate/monitoring.md"))))
                 .containsExactlyElementsOf(Arrays.stream(Metric.values())
                         .map(MonitoringFilesTest::row)
                         .toList());
@@ -75,7 +75,7 @@ class MonitoringFilesTest {
 
     @Test
     void whatThePageCallsTheSameOnEveryNodeIsTheSame() throws IOException {
-        var page = Files.readString(ROOT.resolve("docs/monitoring.md"));
+        var page = Files.readString(ROOT.resolve("docs/operate/monitoring.md"));
         var ofCluster = new HashSet<String>();
         rows(page.substring(page.indexOf("### The cluster"))).forEach(row -> ofCluster.addAll(names(row)));
         var cluster = new SmallCluster();

@@ -13,7 +13,7 @@
  * pacemaker    pure: a Pacemaker configuration as commands
  * lifekeeper   pure: a LifeKeeper configuration as commands
  * rehearsal    pure: the effects of commands and failures, tried on a copy of the state
- * view         pure: a cluster snapshot as records for people; also the JSON documents of docs/json.md
+ * view         pure: a cluster snapshot as records for people; also the JSON documents of docs/reference/json.md
  * render       pure: views as text
  * session      console, node access, exit codes
  * </pre>

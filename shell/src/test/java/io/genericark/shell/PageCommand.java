@@ -29,7 +29,7 @@ record PageCommand(Path page, List<String> words) {
 
     static List<PageCommand> all() throws IOException {
         List<PageCommand> all = new ArrayList<>();
-        for (String page : List.of("README.md", "scripts/README.md", "docs", "plugins")) {
+        for (String page : List.of("README.md", "docs/kits/scripts.md", "docs", "plugins")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(page), page.equals("plugins") ? 2 : Integer.MAX_VALUE)) {
                 files.filter(file -> file.toString().endsWith(".md"))
                         .flatMap(PageCommand::of)

@@ -126,7 +126,7 @@ class VipRehearsalTest {
 
     @Test
     void theDiagramOfThePageIsWhatItsCommandPrints() throws IOException {
-        var page = Files.readString(ROOT.resolve("docs/scenarios/cross-region.md"));
+        var page = Files.readString(ROOT.resolve("docs/guides/cross-region.md"));
         var diagram = page.substring(page.indexOf("---\ntitle:"), page.indexOf("```\n\n## IAM"));
 
         assertThat(page).contains("three-regions.json --to node-b --draw mermaid\n");

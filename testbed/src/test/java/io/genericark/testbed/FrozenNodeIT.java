@@ -45,7 +45,7 @@ class FrozenNodeIT {
 
     /**
      * Nothing can end what is frozen, and a successor does not wait for it. From the wake on, what was frozen runs again
-     * until its guard, awake too, sees that the lease is over and ends it: docs/failure-model.md states this window, and
+     * until its guard, awake too, sees that the lease is over and ends it: docs/internals/failure-model.md states this window, and
      * this test measures it. The guard is woken last, which is the worst order.
      */
     @Test

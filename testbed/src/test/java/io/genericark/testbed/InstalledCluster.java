@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Debian machines that find the packages of this build in {@code /packages}, and are set up by the commands of docs/install.md. As an
+ * Debian machines that find the packages of this build in {@code /packages}, and are set up by the commands of docs/start/install.md. As an
  * extension of a test, it prints their journals after a failure.
  */
 final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHandler {

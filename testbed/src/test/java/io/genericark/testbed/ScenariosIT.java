@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The scenarios that have a page below {@code docs/scenarios}, as {@code ark demo} runs them: on three real nodes. Those for two nodes and a
+ * The scenarios that have a page below {@code docs/guides}, as {@code ark demo} runs them: on three real nodes. Those for two nodes and a
  * store, too. In {@code mvn -Pfull verify}; {@code ark demo --scenario NAME --assert} runs one of them.
  */
 @Tag("long")
@@ -45,7 +45,7 @@ class ScenariosIT {
     void theDemoGivesEveryCommandOfThePageThatIsForARunningCluster(String name) throws IOException {
         var told = assertPasses(name, name + ".md");
 
-        assertThat(Files.readAllLines(root().resolve("docs/scenarios/" + name + ".md")))
+        assertThat(Files.readAllLines(root().resolve("docs/guides/" + name + ".md")))
                 .filteredOn(line -> line.startsWith("ark ") && !line.startsWith("ark init "))
                 .isNotEmpty()
                 .allSatisfy(command -> assertThat(told).anyMatch(line -> line.endsWith(command)));
@@ -68,7 +68,7 @@ class ScenariosIT {
 
     private static List<String> assertPasses(String name, String page) throws IOException {
         var scenario = Scenarios.named(name).orElseThrow();
-        assertThat(Files.readString(root().resolve("docs/scenarios/" + page)))
+        assertThat(Files.readString(root().resolve("docs/guides/" + page)))
                 .contains("```\n" + String.join("\n", scenario.way().commands()) + "\n```");
         return assertPasses(scenario, NODES);
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/install.md for two machines and a store, as written. */
+/** The commands of docs/start/install.md for two machines and a store, as written. */
 @Tag("packages")
 class TwoMachinesIT {
     private static final String SECOND_PAGE_AND_UNIT = """

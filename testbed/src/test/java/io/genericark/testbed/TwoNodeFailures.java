@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two nodes and a store of any kind: failures in the table of {@code docs/two-nodes.md}, the order of events, and what an administrator
+ * Two nodes and a store of any kind: failures in the table of {@code docs/guides/two-nodes.md}, the order of events, and what an administrator
  * reads. Between the nodes there are wires that can be cut. All tests use one cluster, which is healed before each of them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

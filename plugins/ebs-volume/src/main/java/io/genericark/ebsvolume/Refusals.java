@@ -16,7 +16,7 @@ record Refusals(Settings wanted, Seen seen) {
 
     static final String ACROSS_ZONES =
             "for nodes in several zones, give each its own volume and replicate them with the"
-                    + " kit drbd (docs/scenarios/replicated-disk.md)";
+                    + " kit drbd (docs/guides/replicated-disk.md)";
 
     private static final Set<String> USABLE = Set.of("creating", "available", "in-use");
 

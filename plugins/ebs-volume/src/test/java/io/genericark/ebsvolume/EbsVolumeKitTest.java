@@ -206,7 +206,7 @@ final class EbsVolumeKitTest {
         SimVolume far = c.region().volume(REGION + "c", MultiAttach.OFF).attach(c, SDF);
         KitException refusal = refusal("volume=" + far.id(), "instances=" + zone.a.id() + "," + c.id());
         assertThat(refusal.why()).contains(REGION + "a", REGION + "c");
-        assertThat(refusal.next()).contains("drbd", "docs/scenarios/replicated-disk.md");
+        assertThat(refusal.next()).contains("drbd", "docs/guides/replicated-disk.md");
     }
 
     @Test

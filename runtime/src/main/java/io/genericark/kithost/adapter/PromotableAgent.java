@@ -86,7 +86,7 @@ enum PromotableAgent {
     }
 
     private static Optional<Finding> pgsql(KitContext ctx) {
-        String next = "for replication use the kit postgresql (docs/scenarios/postgresql.md); or, " + SHARED_DISK;
+        String next = "for replication use the kit postgresql (docs/guides/postgresql.md); or, " + SHARED_DISK;
         if (text(ctx, "rep_mode").equals("sync")) {
             return refused(
                     "pgsql cannot run with rep_mode=sync",

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kit of docs/quickstart.md, made by the commands on that page. */
+/** The kit of docs/start/quickstart.md, made by the commands on that page. */
 class QuickstartKitTest {
     private static final Path PAGE =
-            Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("docs/quickstart.md");
+            Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("docs/start/quickstart.md");
 
     @TempDir
     private Path home;

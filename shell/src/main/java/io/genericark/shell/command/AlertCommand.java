@@ -94,7 +94,7 @@ final class AlertCommand implements Callable<Integer> {
                     Exit.NOT_FOUND,
                     name == null || all.isEmpty()
                             ? Message.of(
-                                    "{} names no destination. Next: add one, as docs/alerts.md shows",
+                                    "{} names no destination. Next: add one, as docs/operate/alerts.md shows",
                                     config.alertsFile())
                             : Message.of(
                                     "there is no destination {}; {}",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Each node needs a copy; ark.cluster.key-file is its path.",
-            "To replace the key of a running cluster: docs/cluster-key.md"
+            "To replace the key of a running cluster: docs/operate/security.md"
         })
 final class ClusterKeyCommand implements Callable<Integer> {
     private record Made(String file) {}

@@ -9,7 +9,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
-/** The JSON documents of docs/json.md: one line each, starting with the name of the format. */
+/** The JSON documents of docs/reference/json.md: one line each, starting with the name of the format. */
 final class Json {
     /** As the core's values are stored, but a message is its text. */
     private static final JsonMapper MAPPER = Codec.mapper()

@@ -79,7 +79,7 @@ public final class LifeKeeperTranslation {
                 remark(
                         resource,
                         resource.tag + " is run by scripts of your own. Copy them to scripts/" + resource.tag
-                                + "/ as restore, remove, quickCheck and recover: docs/adapters.md");
+                                + "/ as restore, remove, quickCheck and recover: docs/kits/adapters.md");
             }
             case "comm/ip" ->
                 created.put(

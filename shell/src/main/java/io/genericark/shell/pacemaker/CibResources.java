@@ -89,15 +89,15 @@ final class CibResources {
     private static String alternative(String kit) {
         return switch (kit) {
             case "ocf:heartbeat:pgsql", "ocf:heartbeat:pgsqlms" ->
-                "use the kit postgresql, which replicates: docs/scenarios/postgresql.md";
+                "use the kit postgresql, which replicates: docs/guides/postgresql.md";
             case "ocf:heartbeat:redis" ->
-                "put the data on a shared or replicated disk, and use the kit redis: docs/applications.md";
+                "put the data on a shared or replicated disk, and use the kit redis: docs/guides/applications.md";
             case "ocf:heartbeat:galera", "ocf:heartbeat:mariadb" ->
-                "use the kit mariadb, which replicates: docs/scenarios/mariadb.md";
+                "use the kit mariadb, which replicates: docs/guides/mariadb.md";
             case "ocf:heartbeat:mysql" ->
-                "put the data on a shared or replicated disk, and use --kit " + kit + ": docs/adapters.md";
+                "put the data on a shared or replicated disk, and use --kit " + kit + ": docs/kits/adapters.md";
             case "ocf:linbit:drbd" -> "use the kit drbd";
-            default -> "for " + kit + ", see \"Promotable agents\" in docs/adapters.md";
+            default -> "for " + kit + ", see \"Promotable agents\" in docs/kits/adapters.md";
         };
     }
 
@@ -127,7 +127,7 @@ final class CibResources {
                     element,
                     "resource " + element.id() + " of class " + kind.get("class")
                             + (kind.get("class").equals("stonith")
-                                    ? ": nodes are not fenced by resources here; see docs/failure-model.md"
+                                    ? ": nodes are not fenced by resources here; see docs/internals/failure-model.md"
                                     : ", type " + kind.get("type")));
             return false;
         }

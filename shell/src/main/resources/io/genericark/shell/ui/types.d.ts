@@ -1,4 +1,4 @@
-// What the server sends. Status, OperationRow and Operation are documents of docs/json.md.
+// What the server sends. Status, OperationRow and Operation are documents of docs/reference/json.md.
 
 type Tone = 'good' | 'warning' | 'bad' | 'plain';
 type Severity = 'INFO' | 'WARNING' | 'ERROR';

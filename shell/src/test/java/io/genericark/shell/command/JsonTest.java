@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Fields that programs read, where a type keeps them in another form; see docs/json.md. */
+/** Fields that programs read, where a type keeps them in another form; see docs/reference/json.md. */
 class JsonTest {
     private static final Diagnostic FULL = Diagnostic.warning("the disk is full", "0 % is left", "df -h");
 
@@ -33,7 +33,7 @@ class JsonTest {
     @Test
     void everyFormatIsDocumented() throws IOException {
         var root = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
-        var page = Files.readString(root.resolve("docs/json.md"));
+        var page = Files.readString(root.resolve("docs/reference/json.md"));
         try (var sources = Files.walk(root.resolve("shell/src/main/java"))) {
             var formats = sources.filter(file -> file.toString().endsWith(".java"))
                     .flatMap(file -> Pattern.compile("\"(ark\\.[a-z-]+/[0-9]+)\"")

@@ -69,7 +69,7 @@ class LifeKeeperTranslationTest {
                 .extracting(remark -> remark.line() + ": " + remark.text())
                 .containsExactly(
                         "6: batch is run by scripts of your own. Copy them to scripts/batch/ as restore, remove,"
-                                + " quickCheck and recover: docs/adapters.md",
+                                + " quickCheck and recover: docs/kits/adapters.md",
                         "21: data of type filesys/filesys. If it is still needed: resource create data --kit"
                                 + " ocf:heartbeat:Filesystem --param directory=/data --param device=... --param"
                                 + " fstype=... --extend db1:1,db2:10; resource depend data disk7; resource depend"

@@ -118,7 +118,7 @@ class CibTranslationTest {
                         "6: cluster option stonith-enabled=true",
                         "45: failure-timeout=60 of pg",
                         "48: resource fence of class stonith: nodes are not fenced by resources here; see"
-                                + " docs/failure-model.md",
+                                + " docs/internals/failure-model.md",
                         "49: clone ping-clone: here a resource runs on one node at a time, and there are no clones",
                         "56: order o-2, because ping-clone was not translated");
     }
@@ -149,10 +149,10 @@ class CibTranslationTest {
                 .extracting(Remark::text)
                 .containsExactly(
                         "promotable clone cache-clone" + why + "put the data on a shared or replicated disk, and use"
-                                + " the kit redis: docs/applications.md",
+                                + " the kit redis: docs/guides/applications.md",
                         "promotable clone ms-pg" + why
-                                + "use the kit postgresql, which replicates: docs/scenarios/postgresql.md",
-                        "promotable clone ms-own" + why + "for ocf:x:y, see \"Promotable agents\" in docs/adapters.md",
+                                + "use the kit postgresql, which replicates: docs/guides/postgresql.md",
+                        "promotable clone ms-own" + why + "for ocf:x:y, see \"Promotable agents\" in docs/kits/adapters.md",
                         "clone plain: here a resource runs on one node at a time, and there are no clones");
     }
 

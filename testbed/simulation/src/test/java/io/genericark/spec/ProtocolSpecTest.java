@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * Checks the TLA+ specification under {@code docs/spec} with TLC. With all its guards the protocol keeps its promise in
+ * Checks the TLA+ specification under {@code docs/internals/spec} with TLC. With all its guards the protocol keeps its promise in
  * every reachable state of the small models; without any one of them two nodes act, which the long tests show. TLC keeps
  * global state and ends its JVM, so each check runs in a child process; one takes seconds, and a check that hangs is
  * killed.
@@ -39,7 +39,7 @@ class ProtocolSpecTest {
     /** A counterexample is found before optimised code pays. */
     private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
 
-    /** One configuration file of {@code docs/spec}, and the promise that it checks. */
+    /** One configuration file of {@code docs/internals/spec}, and the promise that it checks. */
     record Model(String name, String promise) {
         String configuration() throws IOException {
             return Files.readString(SPEC.resolve(name + ".cfg"));

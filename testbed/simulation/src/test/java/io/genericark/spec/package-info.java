@@ -1,4 +1,4 @@
-/** Checks the TLA+ specification of the protocol, {@code docs/spec}. Depends on no production code. */
+/** Checks the TLA+ specification of the protocol, {@code docs/internals/spec}. Depends on no production code. */
 @NullMarked
 package io.genericark.spec;
 

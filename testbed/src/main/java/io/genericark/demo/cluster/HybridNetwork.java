@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One region with a transit gateway, as {@code docs/scenarios/on-premises.md} draws it: a VPC with the nodes, a VPC with clients, a data center
+ * One region with a transit gateway, as {@code docs/guides/on-premises.md} draws it: a VPC with the nodes, a VPC with clients, a data center
  * behind Direct Connect and a branch office behind a VPN. Thread-safe.
  */
 public final class HybridNetwork {

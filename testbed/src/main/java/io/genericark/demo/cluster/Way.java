@@ -292,7 +292,7 @@ public enum Way {
         return writes;
     }
 
-    /** What brings {@code web} in service behind it, as the pages below {@code docs/scenarios} have it. */
+    /** What brings {@code web} in service behind it, as the pages below {@code docs/guides} have it. */
     public List<String> commands() {
         return commands;
     }
