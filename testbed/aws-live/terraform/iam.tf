@@ -1,4 +1,4 @@
-# What the four kits need, and no more: the policies of their README pages, for what is made here.
+# What the four kits need, and no more: the policies of their pages in docs/kits, for what is made here.
 
 data "aws_caller_identity" "me" {}
 data "aws_partition" "this" {}

@@ -45,8 +45,8 @@ class ScriptTypesTest {
 
     /** The names in a column of the table of ctx. */
     private static List<String> column(int number) throws IOException {
-        String readme = Files.readString(SCRIPTS.resolve("README.md"));
-        return readme.lines()
+        String page = Files.readString(SCRIPTS.resolveSibling("docs/kits/scripts.md"));
+        return page.lines()
                 .dropWhile(line -> !line.startsWith("| JavaScript | Python |"))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))

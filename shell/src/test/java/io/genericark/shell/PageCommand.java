@@ -29,8 +29,8 @@ record PageCommand(Path page, List<String> words) {
 
     static List<PageCommand> all() throws IOException {
         List<PageCommand> all = new ArrayList<>();
-        for (String page : List.of("README.md", "docs/kits/scripts.md", "docs", "plugins")) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(page), page.equals("plugins") ? 2 : Integer.MAX_VALUE)) {
+        for (String page : List.of("README.md", "docs")) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(page))) {
                 files.filter(file -> file.toString().endsWith(".md"))
                         .flatMap(PageCommand::of)
                         .forEach(all::add);

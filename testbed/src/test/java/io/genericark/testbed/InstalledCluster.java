@@ -82,11 +82,15 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
     }
 
     static String commandsForThreeNodes() throws IOException {
-        return PageCommands.of("install.md").between(THIRD_NODE, "A [witness]").commands();
+        return PageCommands.of("start/install.md")
+                .between(THIRD_NODE, "A [witness]")
+                .commands();
     }
 
     static String commandsForTheKit() throws IOException {
-        return PageCommands.of("quickstart.md").between("## 1. A kit", "## 2. ").commands();
+        return PageCommands.of("start/quickstart.md")
+                .between("## 1. A kit", "## 2. ")
+                .commands();
     }
 
     /** Puts the page of the quick start into service, with a virtual IP. */
@@ -95,7 +99,7 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
         on("node-a", commandsForTheKit());
         on(
                 "node-a",
-                PageCommands.of("install.md")
+                PageCommands.of("start/install.md")
                         .between("**A service.**", THIRD_NODE)
                         .commands());
     }

@@ -112,8 +112,7 @@ class NetworkCommandsIT {
     }
 
     private void runPage(String page, AwsWorld world, Map<String, String> variables) throws Exception {
-        var script = SCRIPT.matcher(
-                        Files.readString(root.resolve("docs/guides").resolve(page)))
+        var script = SCRIPT.matcher(Files.readString(root.resolve("docs/guides").resolve(page)))
                 .results()
                 .map(block -> String.valueOf(block.group(1)))
                 .collect(Collectors.joining());

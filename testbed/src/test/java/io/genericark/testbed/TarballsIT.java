@@ -18,10 +18,10 @@ class TarballsIT {
     @Test
     void threeNodesFailOverOnAMachineWithoutJava() throws Exception {
         cluster.boot();
-        var commands = PageCommands.of("quickstart.md")
+        var commands = PageCommands.of("start/quickstart.md")
                         .between("# Quick start", "## 2. ")
                         .commands()
-                + PageCommands.of("install.md")
+                + PageCommands.of("start/install.md")
                         .between("## Without a package", "## Limits")
                         .commands();
 
@@ -32,7 +32,7 @@ class TarballsIT {
     @Test
     void theQuickStartRunsWithTheJdkOfTheMachine() throws Exception {
         cluster.boot("--bind-ro=" + System.getProperty("java.home") + ":/usr/lib/jvm/jdk-25");
-        var commands = PageCommands.of("quickstart.md")
+        var commands = PageCommands.of("start/quickstart.md")
                         .between("# Quick start", "## Next")
                         .commands()
                         .replace("ark status\nark why", "ark status || [ $? = 3 ] # a node is lost\nark why")

@@ -37,7 +37,7 @@ class TwoMachinesIT {
 
     @Test
     void clientsAreServedWhicheverMachineIsSwitchedOff(@TempDir Path directory) throws Exception {
-        var page = PageCommands.of("install.md");
+        var page = PageCommands.of("start/install.md");
         cluster.boot("--bind=" + shared + ":/mnt/ark");
         cluster.onAll("cd /packages\n"
                 + page.between("**The package**", "**The cluster**").commands());

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prints the minimal IAM policy that a kit needs.",
             "Replace the names in capitals (REGION, ACCOUNT, ...).",
-            "The kit's README says which statements are needed only with certain parameters."
+            "The kit's page in docs/kits says which statements are needed only with certain parameters."
         })
 final class KitIamCommand implements Callable<Integer> {
     /** The format of the policy. */

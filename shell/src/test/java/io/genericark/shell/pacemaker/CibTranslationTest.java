@@ -152,7 +152,8 @@ class CibTranslationTest {
                                 + " the kit redis: docs/guides/applications.md",
                         "promotable clone ms-pg" + why
                                 + "use the kit postgresql, which replicates: docs/guides/postgresql.md",
-                        "promotable clone ms-own" + why + "for ocf:x:y, see \"Promotable agents\" in docs/kits/adapters.md",
+                        "promotable clone ms-own" + why
+                                + "for ocf:x:y, see \"Promotable agents\" in docs/kits/adapters.md",
                         "clone plain: here a resource runs on one node at a time, and there are no clones");
     }
 

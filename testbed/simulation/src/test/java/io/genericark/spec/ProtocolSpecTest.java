@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 @ExtendWith(IdlePriority.class)
 class ProtocolSpecTest {
-    private static final Path SPEC = Path.of(property("ark.root"), "docs", "spec");
+    private static final Path SPEC = Path.of(property("ark.root"), "docs", "internals", "spec");
     private static final Pattern STATES = Pattern.compile("(\\d+) distinct states found");
     private static final Pattern GUARD = Pattern.compile("\"(\\w+)\"");
     private static final Pattern MODULE = Pattern.compile("(?m)^\\\\\\* MODULE (\\w+)$");

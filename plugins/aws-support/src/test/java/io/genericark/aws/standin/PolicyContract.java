@@ -20,9 +20,10 @@ public abstract class PolicyContract {
     }
 
     @Test
-    @DisplayName("the README shows the policy as it is in the jar")
+    @DisplayName("the page of the kit shows the policy as it is in the jar")
     final void shown() throws IOException {
-        assertThat(Files.readString(Path.of("README.md")))
+        var page = Path.of(System.getProperty("ark.root", "../.."), "docs", "kits", kit() + ".md");
+        assertThat(Files.readString(page))
                 .contains("```json\n" + IamPolicy.of(kit()).text() + "```\n");
     }
 
