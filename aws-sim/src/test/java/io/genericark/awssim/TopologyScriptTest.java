@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The unmodified boto3 script {@code topology.py} of the moto-based stand-in; skipped where it or boto3 is not there. */
+/** The boto3 script {@code testbed/moto/topology.py} runs against aws-sim unchanged; skipped without boto3. */
 class TopologyScriptTest {
     private static final int NOT_STARTED = -1;
 
@@ -37,7 +37,6 @@ class TopologyScriptTest {
     @Test
     void threeRegionsAreBuiltInWhichTheVipIsReachedFromEverySubnet() throws Exception {
         Path script = script();
-        assumeTrue(Files.isRegularFile(script), () -> "skipped: no " + script + "; set ARK_MOTO_DIR");
         assumeTrue(python("-c", "import boto3") == 0, "skipped: python3 has no boto3");
         TopologyBuilder.build(world, Topology.named("empty"));
         int exit = python(script.toString());
@@ -56,10 +55,7 @@ class TopologyScriptTest {
 
     private static Path script() {
         Path root = Path.of(Optional.ofNullable(System.getProperty("ark.root")).orElse(".."));
-        return Optional.ofNullable(System.getenv("ARK_MOTO_DIR"))
-                .map(Path::of)
-                .orElse(root.resolve("../shared/aws"))
-                .resolve("topology.py");
+        return root.resolve("testbed/moto/topology.py");
     }
 
     private int python(String... arguments) throws InterruptedException {

@@ -12,7 +12,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The moto-based stand-in as a child process; started once, emptied for each test. It is found in {@code ARK_MOTO_DIR}
- * (system property or environment; default {@code ../shared/aws} next to the repository). Where it cannot run, tests are skipped
+ * The stand-in of {@code testbed/moto} as a child process; started once, emptied for each test. Where it cannot run, tests are skipped
  * with a message, or fail when {@code ARK_REQUIRE_MOTO} is set.
  */
 public final class MotoUnderTest implements AwsUnderTest {
@@ -53,7 +51,7 @@ public final class MotoUnderTest implements AwsUnderTest {
     /** Starts it for the tests of a class, or skips them. */
     public static MotoUnderTest start(Class<?> tests) throws IOException {
         Path directory = directory();
-        Optional<String> obstacle = obstacle(directory);
+        Optional<String> obstacle = obstacle();
         if (setting("ARK_REQUIRE_MOTO").isPresent()) {
             assertThat(obstacle).isEmpty();
         }
@@ -71,10 +69,7 @@ public final class MotoUnderTest implements AwsUnderTest {
         return moto;
     }
 
-    private static Optional<String> obstacle(Path directory) {
-        if (!Files.isRegularFile(script(directory))) {
-            return Optional.of("no " + script(directory) + "; set ARK_MOTO_DIR to the directory of moto_plus.py");
-        }
+    private static Optional<String> obstacle() {
         try {
             Process probe = new ProcessBuilder("python3", "-c", "import moto.moto_server.werkzeug_app")
                     .redirectErrorStream(true)
@@ -192,7 +187,7 @@ public final class MotoUnderTest implements AwsUnderTest {
 
     private static Path directory() {
         Path root = Path.of(Optional.ofNullable(System.getProperty("ark.root")).orElse("../.."));
-        return setting("ARK_MOTO_DIR").map(Path::of).orElse(root.resolve("../shared/aws"));
+        return root.resolve("testbed/moto");
     }
 
     private static Optional<String> setting(String name) {
