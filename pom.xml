@@ -6,7 +6,7 @@
 
   <groupId>io.genericark</groupId>
   <artifactId>generic-ark</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Generic ARK runtime</name>
   <description>High-availability cluster runtime for stateful services on AWS and on plain machines.</description>

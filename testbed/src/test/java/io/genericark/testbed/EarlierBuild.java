@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class EarlierBuild {
     private static final List<String> MODULES = List.of("core", "plugin-api", "runtime");
-    private static final String OWN_JARS = "-0.1.0-SNAPSHOT.jar";
+    private static final String OWN_JARS = "-0.3.0-SNAPSHOT.jar";
     private static final int LIMIT_SECONDS = 300;
 
     private EarlierBuild() {}
