@@ -14,7 +14,7 @@
 
   <dependencies>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId></dependency>
-    <!-- the pure part of the kit, for rehearsals: docs/internals/adr/0008-the-shell-rehearses-vips.md -->
+    <!-- the pure part of the kit, for rehearsals: docs/internals/adr/0008-the-shell-plans-vip-moves.md -->
     <dependency><groupId>io.genericark</groupId><artifactId>cross-region-tgw</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

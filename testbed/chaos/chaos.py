@@ -1,4 +1,4 @@
-"""Breaks a real cluster by a seeded schedule, then checks what it promises. See docs/internals/chaos.md."""
+"""Breaks a real cluster by a seeded schedule, then checks what it promises. See docs/internals/testing.md."""
 
 import argparse
 import csv

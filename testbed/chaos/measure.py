@@ -1,4 +1,4 @@
-"""Measures single figures of the scoreboard on a real cluster. See docs/internals/testing.md."""
+"""Takes single measurements on a real cluster. See docs/internals/performance.md."""
 
 import argparse
 import os

@@ -1,4 +1,4 @@
-"""Keeps a real cluster under one adverse condition, with the timing that it advises itself, and checks that nothing moves. See docs/internals/chaos.md."""
+"""Keeps a real cluster under one adverse condition, with the timing that it advises itself, and checks that nothing moves. See docs/internals/testing.md."""
 
 import argparse
 import os
