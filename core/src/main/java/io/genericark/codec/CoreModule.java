@@ -19,7 +19,6 @@ import io.genericark.core.Tag;
 import io.genericark.core.TimingChange;
 import io.genericark.core.history.OperationId;
 import io.genericark.core.history.Route;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -46,8 +45,12 @@ final class CoreModule extends SimpleModule {
         addDeserializer(Message.class, new MessageJson.Deserializer());
         setMixInAnnotation(ClusterEvent.class, HasText.class);
         setMixInAnnotation(Rejection.class, HasText.class);
-        sealed(Command.class);
-        sealed(SubmitResult.class);
+        setMixInAnnotation(Command.class, Named.class);
+        CommandTable.ROWS.forEach(row -> registerSubtypes(new NamedType(row.type(), row.storedName())));
+        setMixInAnnotation(SubmitResult.class, Named.class);
+        registerSubtypes(
+                new NamedType(SubmitResult.Accepted.class, "Accepted"),
+                new NamedType(SubmitResult.Refused.class, "Refused"));
         setMixInAnnotation(Command.Restore.class, MayBeNull.class);
         setMixInAnnotation(Command.UnsetParameters.class, MayBeNull.class);
         setMixInAnnotation(Placement.class, MayBeNull.class);
@@ -65,13 +68,6 @@ final class CoreModule extends SimpleModule {
     public void setupModule(SetupContext context) {
         super.setupModule(context);
         context.insertAnnotationIntrospector(new NewProperties.Optionality());
-    }
-
-    private <T> void sealed(Class<T> type) {
-        setMixInAnnotation(type, Named.class);
-        for (var subtype : Objects.requireNonNull(type.getPermittedSubclasses())) {
-            registerSubtypes(new NamedType(subtype, StoredNames.of(subtype)));
-        }
     }
 
     private <T> void id(Class<T> type, Function<String, T> read, Function<T, String> write) {

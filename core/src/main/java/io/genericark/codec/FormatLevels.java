@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Since which format level each command exists, and each property and constant that was added later.
+ * The format levels, and since which level each property and constant exists that was added later.
  *
  * <p>A node ends when its log contains something that its version does not read. Therefore nodes write nothing above the level that the
  * cluster has committed ({@link ClusterState#formatLevel}), and an operator raises that when all nodes run the new version. A snapshot has
  * the format {@code ark.state/LEVEL}.
  *
  * <p><b>Whoever adds a command, a stored property or a constant of a stored enum enters it here</b>, with {@link #NEWEST}: a command in
- * {@link #since(Command)}, a property in {@link #PROPERTIES}, a constant in {@link #CONSTANTS}. The first addition after a release raises
+ * {@link CommandTable}, a property in {@link #PROPERTIES}, a constant in {@link #CONSTANTS}. The first addition after a release raises
  * {@link #NEWEST}. What nodes propose by themselves is left out while the level is lower, and proposed again later: it must be safe to wait.
  */
 public final class FormatLevels {
@@ -36,80 +36,6 @@ public final class FormatLevels {
 
     /** What this version reads and writes at most. */
     public static final int NEWEST = 5;
-
-    private static int since(Command command) {
-        return switch (command) {
-            case Command.Form _,
-                    Command.Join _,
-                    Command.BeginLeave _,
-                    Command.Leave _,
-                    Command.Suspect _,
-                    Command.ClearSuspicion _,
-                    Command.ConfirmLost _,
-                    Command.AddVoter _,
-                    Command.RemoveVoter _,
-                    Command.ConfirmVoters _,
-                    Command.SetMode _,
-                    Command.ReportNode _,
-                    Command.CreateResource _,
-                    Command.SetParameters _,
-                    Command.SetNodeParameters _,
-                    Command.SetPolicy _,
-                    Command.SetMonitoring _,
-                    Command.DeleteResource _,
-                    Command.Depend _,
-                    Command.Undepend _,
-                    Command.Extend _,
-                    Command.Unextend _,
-                    Command.Restore _,
-                    Command.Remove _,
-                    Command.Switchover _,
-                    Command.Restart _,
-                    Command.ConfirmReleased _,
-                    Command.ReleaseOver _,
-                    Command.ClearFailures _,
-                    Command.TryAgain _,
-                    Command.ReportKits _,
-                    Command.PushKit _,
-                    Command.UnpushKit _,
-                    Command.ReportPreflight _,
-                    Command.Report _,
-                    Command.ReportParameters _,
-                    Command.ReportBlocked _,
-                    Command.GiveUp _,
-                    Command.Released _,
-                    Command.Stable _ -> 4;
-            case Command.FinishUpgrade _,
-                    Command.LeaveRunning _,
-                    Command.Adopt _,
-                    Command.ReportDeath _,
-                    Command.SetSite _,
-                    Command.SetFailover _,
-                    Command.SetColocation _,
-                    Command.AnswerFailover _,
-                    Command.CountdownOver _,
-                    Command.SetFencing _,
-                    Command.ReportFencing _,
-                    Command.BeginFencing _,
-                    Command.EndFencing _,
-                    Command.ChooseStore _,
-                    Command.AnswerStore _,
-                    Command.AddStore _,
-                    Command.RemoveStore _,
-                    Command.HasVote _,
-                    Command.GivesVote _,
-                    Command.AddNode _,
-                    Command.RemoveNode _,
-                    Command.SetAddress _,
-                    Command.SetTiming _,
-                    Command.AnswerTiming _,
-                    Command.OutdateData _,
-                    Command.AcceptData _,
-                    Command.ReportData _,
-                    Command.UnsetParameters _,
-                    Command.Batch _ -> 5;
-        };
-    }
 
     /** Properties that were added to a record. The codec writes no property that has its value for {@code absent}. */
     static final List<NewProperty> PROPERTIES = List.of(
@@ -147,7 +73,7 @@ public final class FormatLevels {
 
     /** The level of the command with everything that it contains: a node that reads less would end. */
     public static int of(Command command) {
-        return Math.max(since(command), within(command));
+        return Math.max(CommandTable.of(command.getClass()).since(), within(command));
     }
 
     static Optional<NewProperty> added(Class<?> type, String component) {

@@ -3,7 +3,7 @@
  * ({@link SubmitResult}), and snapshots of the whole {@link io.genericark.core.ClusterState}.
  *
  * <p>Keeps Jackson out of the core. May depend on the core only; consensus and the admin server depend on it. Read first:
- * {@link Codec}. {@link FormatLevels} says what older nodes read: every new command and stored property is entered there.
+ * {@link Codec}. Every command has a row in {@link CommandTable}; {@link FormatLevels} lists the properties that older nodes do not read.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.codec;

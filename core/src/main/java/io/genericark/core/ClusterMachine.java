@@ -30,7 +30,7 @@ public final class ClusterMachine {
             if (!state.isFormed() && !(submission.command() instanceof Command.Form)) {
                 throw RejectedException.because("the cluster is not formed yet");
             }
-            tx.askedBy = OperatorCommands.includes(submission.command()) ? submission.by() : "";
+            tx.askedBy = submission.command() instanceof Command.OperatorCommand ? submission.by() : "";
             dispatch(tx, submission.command());
             tx.askedBy = "";
             Membership.countSuspicions(tx);

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Command {
 
+    /** The commands that an administrator may submit. Only nodes submit the others. */
+    sealed interface OperatorCommand extends Command {}
+
     // ---- membership -----------------------------------------------------------------------------------------------
 
     /**
@@ -36,7 +39,7 @@ public sealed interface Command {
      *
      * @param skipped nodes that do not run, and will have the new version when they start
      */
-    record FinishUpgrade(int formatLevel, SortedSet<NodeId> skipped) implements Command {
+    record FinishUpgrade(int formatLevel, SortedSet<NodeId> skipped) implements OperatorCommand {
         public FinishUpgrade {
             skipped = Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
         }
@@ -84,7 +87,7 @@ public sealed interface Command {
     record ReportDeath(NodeId node, long incarnation) implements Command {}
 
     /** An operator has checked that this incarnation does not run any more; refused while another node hears it. */
-    record ConfirmLost(NodeId node, long incarnation, String by) implements Command {}
+    record ConfirmLost(NodeId node, long incarnation, String by) implements OperatorCommand {}
 
     record AddVoter(NodeId node, NodeRole role) implements Command {}
 
@@ -94,7 +97,7 @@ public sealed interface Command {
     record ConfirmVoters(NodeId node, long incarnation, long version) implements Command {}
 
     /** An operator has made an object that is to vote, or to replace the one that votes. See {@link StoreChange}. */
-    record ChooseStore(String id, String address) implements Command {}
+    record ChooseStore(String id, String address) implements OperatorCommand {}
 
     /**
      * The node has looked for the object that an operator has chosen.
@@ -106,7 +109,7 @@ public sealed interface Command {
     /** The shared object {@code store} becomes a voter. The nodes tell it from an earlier one by its id. */
     record AddStore(String store, StoreTiming timing) implements Command {}
 
-    record RemoveStore(String store) implements Command {}
+    record RemoveStore(String store) implements OperatorCommand {}
 
     /** {@code node} has taken the vote of the store, for the time with this number. */
     record HasVote(NodeId node, String store, long number) implements Command {}
@@ -125,24 +128,25 @@ public sealed interface Command {
             NodeAddress address,
             SortedMap<NodeId, NodeAddress> known,
             @Nullable NodeId replaces)
-            implements Command {
+            implements OperatorCommand {
         public AddNode {
             known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
         }
     }
 
     /** An operator removes a node for good, or does not want one any more that was being added. */
-    record RemoveNode(NodeId node) implements Command {}
+    record RemoveNode(NodeId node) implements OperatorCommand {}
 
     /** From now on the others reach this node there; {@code known} as for {@link AddNode}. */
-    record SetAddress(NodeId node, NodeAddress address, SortedMap<NodeId, NodeAddress> known) implements Command {
+    record SetAddress(NodeId node, NodeAddress address, SortedMap<NodeId, NodeAddress> known)
+            implements OperatorCommand {
         public SetAddress {
             known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
         }
     }
 
     /** All nodes use this timing as soon as every running one has agreed. The timing that applies now withdraws a proposal. */
-    record SetTiming(Timing timing) implements Command {}
+    record SetTiming(Timing timing) implements OperatorCommand {}
 
     /**
      * The node has checked a proposed timing.
@@ -152,7 +156,7 @@ public sealed interface Command {
     record AnswerTiming(NodeId node, long incarnation, Timing timing, String objection) implements Command {}
 
     /** How lost nodes are shut down from now on; null: they are not. */
-    record SetFencing(@Nullable FencingSettings settings) implements Command {}
+    record SetFencing(@Nullable FencingSettings settings) implements OperatorCommand {}
 
     /** What the node has found when it checked whether it could shut the others down; see {@link FencingCheck}. */
     record ReportFencing(NodeId node, long incarnation, List<Diagnostic> problems) implements Command {
@@ -179,10 +183,10 @@ public sealed interface Command {
             String reason)
             implements Command {}
 
-    record SetMode(NodeId node, NodeMode mode) implements Command {}
+    record SetMode(NodeId node, NodeMode mode) implements OperatorCommand {}
 
     /** Where the node is, as operators call it; empty for no site. */
-    record SetSite(NodeId node, String site) implements Command {}
+    record SetSite(NodeId node, String site) implements OperatorCommand {}
 
     /** All problems that this node finds on its machine now; an empty list means none. */
     record ReportNode(NodeId node, long incarnation, List<Diagnostic> problems) implements Command {
@@ -193,66 +197,66 @@ public sealed interface Command {
 
     // ---- resources ------------------------------------------------------------------------------------------------
 
-    record CreateResource(Resource resource) implements Command {}
+    record CreateResource(Resource resource) implements OperatorCommand {}
 
     /** New values of parameters. A resource that runs keeps the old ones until it is restored again. */
-    record SetParameters(Tag tag, SortedMap<String, String> parameters) implements Command {}
+    record SetParameters(Tag tag, SortedMap<String, String> parameters) implements OperatorCommand {}
 
     /** The same for the parameters of a single node, which override those of the resource there. */
-    record SetNodeParameters(Tag tag, NodeId node, SortedMap<String, String> parameters) implements Command {}
+    record SetNodeParameters(Tag tag, NodeId node, SortedMap<String, String> parameters) implements OperatorCommand {}
 
     /**
      * Removes parameters, so that the defaults of the kit apply again.
      *
      * @param on the node whose own values are removed; null for the values that are the same everywhere
      */
-    record UnsetParameters(Tag tag, @Nullable NodeId on, SortedSet<String> names) implements Command {
+    record UnsetParameters(Tag tag, @Nullable NodeId on, SortedSet<String> names) implements OperatorCommand {
         public UnsetParameters {
             names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
         }
     }
 
-    record SetPolicy(Tag tag, Policy policy) implements Command {}
+    record SetPolicy(Tag tag, Policy policy) implements OperatorCommand {}
 
-    record SetFailover(Tag tag, FailoverPolicy policy) implements Command {}
+    record SetFailover(Tag tag, FailoverPolicy policy) implements OperatorCommand {}
 
-    record SetColocation(Tag tag, Colocation colocation) implements Command {}
+    record SetColocation(Tag tag, Colocation colocation) implements OperatorCommand {}
 
-    record SetMonitoring(Tag tag, Monitoring monitoring) implements Command {}
+    record SetMonitoring(Tag tag, Monitoring monitoring) implements OperatorCommand {}
 
-    record DeleteResource(Tag tag) implements Command {}
+    record DeleteResource(Tag tag) implements OperatorCommand {}
 
-    record Depend(Tag parent, Tag child) implements Command {}
+    record Depend(Tag parent, Tag child) implements OperatorCommand {}
 
-    record Undepend(Tag parent, Tag child) implements Command {}
+    record Undepend(Tag parent, Tag child) implements OperatorCommand {}
 
-    record Extend(Tag tag, NodeId node, int priority) implements Command {}
+    record Extend(Tag tag, NodeId node, int priority) implements OperatorCommand {}
 
-    record Unextend(Tag tag, NodeId node) implements Command {}
+    record Unextend(Tag tag, NodeId node) implements OperatorCommand {}
 
     // ---- service --------------------------------------------------------------------------------------------------
 
     /** Brings the resource and everything it needs in service, on a certain node or on the best one. */
-    record Restore(Tag tag, @Nullable NodeId on, KitOverride overlook) implements Command {
+    record Restore(Tag tag, @Nullable NodeId on, KitOverride overlook) implements OperatorCommand {
         public Restore(Tag tag, @Nullable NodeId on) {
             this(tag, on, KitOverride.NOTHING);
         }
     }
 
     /** Takes the resource and everything that needs it out of service. */
-    record Remove(Tag tag) implements Command {}
+    record Remove(Tag tag) implements OperatorCommand {}
 
-    record Switchover(Tag tag, NodeId to, String reason, KitOverride overlook) implements Command {
+    record Switchover(Tag tag, NodeId to, String reason, KitOverride overlook) implements OperatorCommand {
         public Switchover(Tag tag, NodeId to, String reason) {
             this(tag, to, reason, KitOverride.NOTHING);
         }
     }
 
     /** Releases the hierarchy and restores it on the same node, with its present parameters. */
-    record Restart(Tag tag) implements Command {}
+    record Restart(Tag tag) implements OperatorCommand {}
 
     /** An operator has confirmed that nothing of these resources, which this node could not release, runs there any more. */
-    record ConfirmReleased(NodeId node, long incarnation, SortedSet<Tag> tags) implements Command {
+    record ConfirmReleased(NodeId node, long incarnation, SortedSet<Tag> tags) implements OperatorCommand {
         public ConfirmReleased {
             tags = Collections.unmodifiableSortedSet(new TreeSet<>(tags));
         }
@@ -266,10 +270,10 @@ public sealed interface Command {
     record ReleaseOver(NodeId node, long incarnation, Tag tag, NodeId owner, long epoch) implements Command {}
 
     /** A person's answer to whether a hierarchy may fail over. */
-    record AnswerFailover(Tag tag, FailoverAnswer answer) implements Command {}
+    record AnswerFailover(Tag tag, FailoverAnswer answer) implements OperatorCommand {}
 
     /** Forgets where the hierarchy failed, so that those nodes are tried again. */
-    record ClearFailures(Tag tag) implements Command {}
+    record ClearFailures(Tag tag) implements OperatorCommand {}
 
     /**
      * The pause of a hierarchy that failed on every node that can take it is over, by the clock of {@code node}.
@@ -296,14 +300,14 @@ public sealed interface Command {
      *
      * @param to empty for all nodes, also those that join later
      */
-    record PushKit(String name, NodeId from, SortedSet<NodeId> to, List<PushedFile> files) implements Command {
+    record PushKit(String name, NodeId from, SortedSet<NodeId> to, List<PushedFile> files) implements OperatorCommand {
         public PushKit {
             files = List.copyOf(files);
         }
     }
 
     /** Stops distributing a pushed kit; existing copies are kept. */
-    record UnpushKit(String name) implements Command {}
+    record UnpushKit(String name) implements OperatorCommand {}
 
     /** All problems that a restore of the resource on this node would have, as this incarnation has found; an empty list means none. */
     record ReportPreflight(NodeId node, long incarnation, Tag tag, List<Diagnostic> problems) implements Command {
@@ -315,14 +319,14 @@ public sealed interface Command {
     // ---- replicated data ------------------------------------------------------------------------------------------
 
     /** {@code node} is about to acknowledge writes that the other copies lack. It may do so only if this is accepted; see {@link DataCommands}. */
-    record OutdateData(Tag tag, NodeId node) implements Command {}
+    record OutdateData(Tag tag, NodeId node) implements OperatorCommand {}
 
     /**
      * An operator chooses a copy that is not current, and gives up the writes that it lacks.
      *
      * @param version of the copies that the operator has seen
      */
-    record AcceptData(Tag tag, NodeId node, long version) implements Command {}
+    record AcceptData(Tag tag, NodeId node, long version) implements OperatorCommand {}
 
     /**
      * The copies as the owner's kit sees them.

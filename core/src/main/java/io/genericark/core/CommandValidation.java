@@ -16,7 +16,7 @@ public final class CommandValidation {
 
     /** Why this command is not accepted, and what to do next; empty when it is accepted. */
     public static Optional<Message> problem(Command command) {
-        if (!OperatorCommands.includes(command)) {
+        if (!(command instanceof Command.OperatorCommand)) {
             return Optional.of(Message.of(
                     "{} is a command that only nodes submit; nothing was done. Next: ark --help",
                     command.getClass().getSimpleName()));

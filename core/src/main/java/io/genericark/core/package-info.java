@@ -36,7 +36,6 @@
  * <tr><td>{@link CommandResult}      <td>The new state with its events, or a rejection.
  * <tr><td>{@link Rejection}          <td>Why a command changed nothing.
  * <tr><td>{@link RejectedException}  <td>Ends the application of a command that is rejected.
- * <tr><td>{@link OperatorCommands}   <td>Tells the commands of administrators from those of nodes.
  * <tr><td>{@link ResourceCommands}   <td>Creates, extends and deletes resources, and changes how they are monitored.
  * <tr><td>{@link ParameterCommands}  <td>Changes parameters, and keeps those of a running resource.
  * <tr><td>{@link DependencyCommands} <td>Joins and splits hierarchies.

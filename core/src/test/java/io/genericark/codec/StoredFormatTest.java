@@ -30,6 +30,14 @@ class StoredFormatTest {
     private static final Path OLDEST = Path.of("src/test/resources/stored-format-4.txt");
 
     @Test
+    void everyCommandHasOneRowInTheTable() {
+        assertThat(CommandTable.ROWS)
+                .<Class<?>>extracting(CommandTable.Row::type)
+                .containsExactlyInAnyOrderElementsOf(Samples.leaves(Command.class));
+        assertThat(CommandTable.ROWS).extracting(CommandTable.Row::storedName).doesNotHaveDuplicates();
+    }
+
+    @Test
     void keepsItsNames() throws IOException {
         var lines = lines(FormatLevels.NEWEST);
         if (Boolean.getBoolean("ark.regenerate")) {
@@ -62,7 +70,8 @@ class StoredFormatTest {
     private static List<String> lines(int level) {
         var lines = new ArrayList<String>();
         var enums = new TreeSet<String>();
-        for (var type : Samples.leaves(Command.class)) {
+        for (var row : CommandTable.ROWS) {
+            var type = row.type();
             var command = (Command) Samples.full(type, level);
             if (FormatLevels.of(command) <= level) {
                 lines.add(text(Codec.encode(new Submission(command, "admin", 0))));

@@ -12,6 +12,10 @@ public final class CommandWords {
 
     /** Empty for the commands that only nodes submit. */
     public static String of(Command command) {
+        return command instanceof Command.OperatorCommand asked ? describe(asked) : "";
+    }
+
+    private static String describe(Command.OperatorCommand command) {
         return switch (command) {
             case Command.ConfirmLost c -> "confirm that " + c.node() + " is off";
             case Command.ConfirmReleased c ->
@@ -65,40 +69,6 @@ public final class CommandWords {
             case Command.UnpushKit c -> "stop distributing kit " + c.name();
             case Command.OutdateData c -> "let " + c.node() + " write " + c.tag() + " without its other copies";
             case Command.AcceptData c -> "use the copy of " + c.tag() + " on " + c.node();
-            case Command.Form _,
-                    Command.Join _,
-                    Command.BeginLeave _,
-                    Command.Leave _,
-                    Command.LeaveRunning _,
-                    Command.Adopt _,
-                    Command.Suspect _,
-                    Command.ClearSuspicion _,
-                    Command.ReportDeath _,
-                    Command.AddVoter _,
-                    Command.RemoveVoter _,
-                    Command.ConfirmVoters _,
-                    Command.AddStore _,
-                    Command.AnswerStore _,
-                    Command.HasVote _,
-                    Command.GivesVote _,
-                    Command.AnswerTiming _,
-                    Command.ReportNode _,
-                    Command.ReportFencing _,
-                    Command.BeginFencing _,
-                    Command.EndFencing _,
-                    Command.ReleaseOver _,
-                    Command.TryAgain _,
-                    Command.CountdownOver _,
-                    Command.ReportKits _,
-                    Command.ReportPreflight _,
-                    Command.ReportData _,
-                    Command.Report _,
-                    Command.ReportParameters _,
-                    Command.ReportBlocked _,
-                    Command.GiveUp _,
-                    Command.Released _,
-                    Command.Stable _,
-                    Command.Batch _ -> "";
         };
     }
 

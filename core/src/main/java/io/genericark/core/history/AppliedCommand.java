@@ -2,8 +2,8 @@ package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.ClusterState;
+import io.genericark.core.Command;
 import io.genericark.core.CommandResult;
-import io.genericark.core.OperatorCommands;
 import io.genericark.core.Submission;
 import java.util.List;
 
@@ -29,7 +29,7 @@ public record AppliedCommand(ClusterState before, Submission submission, Command
 
     /** The administrator who submitted it; empty for a node. */
     String by() {
-        return OperatorCommands.includes(submission.command()) ? submission.by() : "";
+        return submission.command() instanceof Command.OperatorCommand ? submission.by() : "";
     }
 
     /** What an operator has changed by it, or the members of the cluster. */
