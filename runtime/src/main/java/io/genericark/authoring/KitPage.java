@@ -5,6 +5,7 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterSpec.Bounds;
 import io.genericark.api.ParameterType;
+import io.genericark.kithost.protocol.KitAction;
 import io.genericark.kithost.protocol.KitInfo;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,21 +34,21 @@ public final class KitPage {
                 .append(parameters(said.parameters()))
                 .append("\n## Actions\n\n")
                 .append("| action | timeout | |\n|---|---|---|\n");
-        action(page, "restore", said.timeouts().restore(), "puts the resource in service");
-        action(page, "remove", said.timeouts().remove(), "takes the resource out of service");
+        action(page, "restore", said.timeouts().restore(), KitAction.RESTORE.summary());
+        action(page, "remove", said.timeouts().remove(), KitAction.REMOVE.summary());
         action(
                 page,
                 "quickCheck",
                 said.timeouts().quickCheck(),
                 can(kit, Ability.QUICK_CHECK)
-                        ? "checks that it is in service"
+                        ? KitAction.QUICK_CHECK.summary()
                         : "missing: the resource is not monitored");
         action(
                 page,
                 "recover",
                 said.timeouts().recover(),
                 can(kit, Ability.RECOVER)
-                        ? "repairs it on the same node"
+                        ? KitAction.RECOVER.summary()
                         : "missing: a failure leads straight to failover");
         if (said.timeouts().release().isPositive()) {
             action(page, "release", said.timeouts().release(), "what the guard runs when the node loses its lease");
@@ -135,25 +136,9 @@ public final class KitPage {
     private static Optional<String> more(KitInfo kit) {
         String more = kit.abilities().stream()
                 .filter(ability -> ability != Ability.QUICK_CHECK && ability != Ability.RECOVER)
-                .map(KitPage::words)
+                .map(ability -> KitAction.of(ability).summary())
                 .collect(Collectors.joining(", "));
         return more.isEmpty() ? Optional.empty() : Optional.of(more);
-    }
-
-    private static String words(Ability ability) {
-        return switch (ability) {
-            case QUICK_CHECK -> "quick check";
-            case RECOVER -> "local recovery";
-            case PLAN -> "dry run";
-            case PREFLIGHT -> "preflight check of permissions and prerequisites";
-            case DEEP_CHECK -> "deep check";
-            case TRACE -> "tracing the path to the VIP (`ark vip trace`)";
-            case SNAPSHOT -> "snapshots of what it observes (`ark vip snapshot`)";
-            case FENCE -> "fence (shuts another node down)";
-            case FENCE_CHECK -> "fence check (whether that would work)";
-            case DATA_CHECK -> "data check (which nodes have a current copy)";
-            case STANDBY_CHECK -> "standby check (finds what runs on a node that does not own the resource)";
-        };
     }
 
     private static String use(KitDescriptor said) {

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** Checks the files of a kit that is a directory of executables. */
 final class ExecutableFiles {
 
-    private static final List<String> ACTIONS = List.of(
-            "restore", "remove", "quickCheck", "recover", "deepCheck", "plan", "preflight", "dataCheck", "letgo");
+    private static final List<String> ACTIONS =
+            Stream.concat(ScriptText.FUNCTIONS.stream(), Stream.of("letgo")).toList();
     private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
     private static final int HEAD_BYTES = 512;
 

@@ -1,5 +1,6 @@
 package io.genericark.authoring.lint;
 
+import io.genericark.kithost.protocol.KitAction;
 import io.genericark.kithost.script.MissingGlobals;
 import io.genericark.text.TextFile;
 import java.io.IOException;
@@ -7,13 +8,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Checks the lines of a script in any language. */
 final class ScriptText {
 
-    private static final List<String> FUNCTIONS =
-            List.of("restore", "remove", "quickCheck", "recover", "deepCheck", "plan", "preflight", "dataCheck");
+    /** Released kits may have helpers with names like these, such as {@code fence.sh}, and must still pass. */
+    private static final Set<KitAction> UNCHECKED =
+            Set.of(KitAction.STANDBY_CHECK, KitAction.FENCE, KitAction.FENCE_CHECK);
+
+    /** The names of the actions whose spelling is checked. */
+    static final List<String> FUNCTIONS = KitAction.FUNCTIONS.stream()
+            .filter(action -> !UNCHECKED.contains(action))
+            .map(KitAction::word)
+            .toList();
+
     private static final Pattern FUNCTION =
             Pattern.compile("^\\s*(?:export\\s+)?(?:async\\s+)?(?:function|def)\\s+(\\w+)\\s*\\(");
     private static final Pattern COMMENT = Pattern.compile("^\\s*(#|//|\\*|/\\*)");

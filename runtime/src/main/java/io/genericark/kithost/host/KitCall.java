@@ -1,6 +1,5 @@
 package io.genericark.kithost.host;
 
-import io.genericark.api.Ability;
 import io.genericark.api.DataCheck;
 import io.genericark.api.DeepCheck;
 import io.genericark.api.Fencing;
@@ -130,20 +129,9 @@ final class KitCall {
 
     /** The kit declares its abilities, because it may implement interfaces that it does not support. */
     private static boolean isAble(RecoveryKit kit, KitAction action) {
-        return switch (action) {
-            case RESTORE, REMOVE -> true;
-            case QUICK_CHECK -> kit.abilities().contains(Ability.QUICK_CHECK);
-            case RECOVER -> kit.abilities().contains(Ability.RECOVER);
-            case PLAN -> kit.abilities().contains(Ability.PLAN);
-            case TRACE -> kit.abilities().contains(Ability.TRACE);
-            case PREFLIGHT, DEEP_PREFLIGHT -> kit.abilities().contains(Ability.PREFLIGHT);
-            case DEEP_CHECK -> kit.abilities().contains(Ability.DEEP_CHECK);
-            case SNAPSHOT -> kit.abilities().contains(Ability.SNAPSHOT);
-            case STANDBY_CHECK -> kit.abilities().contains(Ability.STANDBY_CHECK);
-            case DATA_CHECK -> kit.abilities().contains(Ability.DATA_CHECK);
-            case FENCE -> kit.abilities().contains(Ability.FENCE);
-            case FENCE_CHECK -> kit.abilities().contains(Ability.FENCE_CHECK);
-        };
+        return action.ability()
+                .map(ability -> kit.abilities().contains(ability))
+                .orElse(true);
     }
 
     private static Answer health(Health health) {

@@ -57,11 +57,6 @@ public record ActionRequest(
      * requests, without a placement, may not.
      */
     public boolean mayChange() {
-        return switch (action) {
-            case RESTORE, REMOVE, RECOVER, FENCE -> true;
-            case QUICK_CHECK -> epoch > 0;
-            case PLAN, TRACE, PREFLIGHT, DEEP_PREFLIGHT, DEEP_CHECK, STANDBY_CHECK, SNAPSHOT, FENCE_CHECK, DATA_CHECK ->
-                false;
-        };
+        return action.changes() || (action == KitAction.QUICK_CHECK && epoch > 0);
     }
 }

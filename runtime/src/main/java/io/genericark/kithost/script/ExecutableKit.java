@@ -26,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,25 +42,8 @@ import java.util.regex.Pattern;
  */
 public final class ExecutableKit extends ScriptKit implements Plannable, Preflight {
 
-    private static final Set<KitAction> FILES = EnumSet.of(
-            KitAction.RESTORE,
-            KitAction.REMOVE,
-            KitAction.QUICK_CHECK,
-            KitAction.RECOVER,
-            KitAction.DEEP_CHECK,
-            KitAction.STANDBY_CHECK,
-            KitAction.DATA_CHECK,
-            KitAction.FENCE,
-            KitAction.FENCE_CHECK);
-
-    /** Kits had helpers and notes of these names before they meant anything, so only executables count. */
-    private static final Set<KitAction> LATER_FILES = EnumSet.of(KitAction.PLAN, KitAction.PREFLIGHT);
-
     private static final Config INFO = ConfigFactory.parseString(
             "parameters { info { help = \"the info string of a LifeKeeper resource: field 6 of ins_list\" } }");
-
-    private static final Set<KitAction> OF_ONE_FILE =
-            EnumSet.of(KitAction.RESTORE, KitAction.REMOVE, KitAction.QUICK_CHECK, KitAction.RECOVER);
 
     private static final Pattern ONE_FILE = Pattern.compile("[^.]+(\\.sh)?");
     private static final int UNIMPLEMENTED = 3;
@@ -93,7 +75,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     /** Whether a directory contains any file of such a kit. */
     public static boolean looksLikeOne(Path directory) {
-        return FUNCTIONS.stream().anyMatch(action -> Files.exists(directory.resolve(action.word())));
+        return KitAction.FUNCTIONS.stream().anyMatch(action -> Files.exists(directory.resolve(action.word())));
     }
 
     /**
@@ -105,9 +87,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Path directory = given.toAbsolutePath().normalize();
         Config config = withInfo(directory.resolve("kit.conf"));
         KitDescriptor descriptor = ScriptDescription.read(String.valueOf(directory.getFileName()), config);
-        Set<Ability> abilities = abilities(action -> (FILES.contains(action)
-                        || (LATER_FILES.contains(action) && isProgram(directory.resolve(action.word()))))
-                && has(directory, action.word()));
+        Set<Ability> abilities = abilities(action ->
+                (action.script() != KitAction.Script.IF_EXECUTABLE || isProgram(directory.resolve(action.word())))
+                        && has(directory, action.word()));
         requireInterpreter(directory.resolve("letgo"));
         return new ExecutableKit(
                 descriptor, abilities, directory, Form.DIRECTORY, children, ScriptDescription.remote(config));
@@ -134,7 +116,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Config config = config(description(file));
         return new ExecutableKit(
                 ScriptDescription.read(name(file), config),
-                abilities(OF_ONE_FILE::contains),
+                abilities(action -> action.script() == KitAction.Script.ANY_FORM),
                 file,
                 Form.ONE_FILE,
                 children,
@@ -236,28 +218,13 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     }
 
     @Override
-    Health look(KitContext ctx, ActionProcesses processes) throws KitException {
-        return look(KitAction.QUICK_CHECK, ctx, processes);
-    }
-
-    @Override
-    Health lookDeeply(KitContext ctx, ActionProcesses processes) throws KitException {
-        return look(KitAction.DEEP_CHECK, ctx, processes);
-    }
-
-    @Override
-    List<Preflight.Finding> checkStandby(KitContext ctx, ActionProcesses processes) throws KitException {
-        return findings(KitAction.STANDBY_CHECK, run(KitAction.STANDBY_CHECK, ctx, processes));
+    List<Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        return findings(action, run(action, ctx, processes));
     }
 
     @Override
     void shutDown(KitContext ctx, ActionProcesses processes) throws KitException {
         act(KitAction.FENCE, ctx, processes);
-    }
-
-    @Override
-    List<Preflight.Finding> checkFencing(KitContext ctx, ActionProcesses processes) throws KitException {
-        return findings(KitAction.FENCE_CHECK, run(KitAction.FENCE_CHECK, ctx, processes));
     }
 
     /** Exit code 1 means that there is a problem; standard error says what. */
@@ -274,7 +241,8 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         return List.of(new Preflight.Finding(Preflight.Severity.ERROR, what, "", said.length > 1 ? said[1] : ""));
     }
 
-    private Health look(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+    @Override
+    Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
         ChildResult result = run(action, ctx, processes);
         if (result.ending() == ChildResult.Ending.TIMED_OUT && isCheckLocal()) {
             return Health.unanswered(describe(action, result));

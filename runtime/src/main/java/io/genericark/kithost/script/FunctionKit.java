@@ -120,13 +120,8 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
     }
 
     @Override
-    Health look(KitContext ctx, ActionProcesses processes) throws KitException {
-        return health(call(KitAction.QUICK_CHECK, ctx, processes));
-    }
-
-    @Override
-    Health lookDeeply(KitContext ctx, ActionProcesses processes) throws KitException {
-        return health(call(KitAction.DEEP_CHECK, ctx, processes));
+    Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        return health(call(action, ctx, processes));
     }
 
     @Override
@@ -136,10 +131,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return run(
-                KitAction.PREFLIGHT,
-                ctx,
-                processes -> Answers.findings(KitAction.PREFLIGHT, call(KitAction.PREFLIGHT, ctx, processes)));
+        return findingsBy(KitAction.PREFLIGHT, ctx);
     }
 
     @Override
@@ -148,8 +140,8 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
     }
 
     @Override
-    List<Finding> checkStandby(KitContext ctx, ActionProcesses processes) throws KitException {
-        return Answers.findings(KitAction.STANDBY_CHECK, call(KitAction.STANDBY_CHECK, ctx, processes));
+    List<Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        return Answers.findings(action, call(action, ctx, processes));
     }
 
     /** Only {@code true} is a confirmation: a script that returns nothing may have forgotten to wait. */
@@ -164,11 +156,6 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                             + "; it must return true when the machine is off",
                     "");
         }
-    }
-
-    @Override
-    List<Finding> checkFencing(KitContext ctx, ActionProcesses processes) throws KitException {
-        return Answers.findings(KitAction.FENCE_CHECK, call(KitAction.FENCE_CHECK, ctx, processes));
     }
 
     @Override

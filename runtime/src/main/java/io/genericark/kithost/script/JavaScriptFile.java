@@ -29,7 +29,7 @@ final class JavaScriptFile implements ScriptFile {
     /** Returns an object with kit and functions for both kinds. */
     private static final Source SCRIPT_MEMBERS = internal(
             "members",
-            ScriptKit.FUNCTIONS.stream()
+            KitAction.FUNCTIONS.stream()
                     .map(KitAction::word)
                     .map(name -> name + ": typeof " + name + " === 'undefined' ? undefined : " + name)
                     .collect(
@@ -38,7 +38,7 @@ final class JavaScriptFile implements ScriptFile {
     private static final Source DESCRIBE = internal(
             "describe",
             "(m) => JSON.stringify({ value: { kit: m.kit, functions: "
-                    + ScriptKit.FUNCTIONS.stream()
+                    + KitAction.FUNCTIONS.stream()
                             .map(action -> "'" + action.word() + "'")
                             .collect(Collectors.joining(", ", "[", "]"))
                     + ".filter((f) => typeof m[f] === 'function') } })");

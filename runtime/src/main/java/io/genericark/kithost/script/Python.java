@@ -24,7 +24,7 @@ public enum Python {
 
     /** The names of all functions that a kit can have, as JSON. */
     static final String FUNCTION_NAMES = JSON.writeValueAsString(
-            ScriptKit.FUNCTIONS.stream().map(KitAction::word).toList());
+            KitAction.FUNCTIONS.stream().map(KitAction::word).toList());
 
     /**
      * Whether it is GraalPy.

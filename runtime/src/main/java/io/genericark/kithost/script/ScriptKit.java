@@ -29,20 +29,6 @@ import java.util.function.Predicate;
  */
 abstract class ScriptKit implements RecoveryKit, DeepCheck, StandbyCheck, DataCheck, Fencing, LocalCheck {
 
-    /** The functions or files that a script kit can have. */
-    static final List<KitAction> FUNCTIONS = List.of(
-            KitAction.RESTORE,
-            KitAction.REMOVE,
-            KitAction.QUICK_CHECK,
-            KitAction.RECOVER,
-            KitAction.DEEP_CHECK,
-            KitAction.PLAN,
-            KitAction.PREFLIGHT,
-            KitAction.STANDBY_CHECK,
-            KitAction.DATA_CHECK,
-            KitAction.FENCE,
-            KitAction.FENCE_CHECK);
-
     private final KitDescriptor descriptor;
     private final Set<Ability> abilities;
     private final Path directory;
@@ -63,23 +49,18 @@ abstract class ScriptKit implements RecoveryKit, DeepCheck, StandbyCheck, DataCh
         this.remote = remote;
     }
 
-    /** Runs restore, remove or recover. */
+    /** Runs an action that returns nothing. */
     abstract void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException;
 
-    /** Runs quickCheck. */
-    abstract Health look(KitContext ctx, ActionProcesses processes) throws KitException;
+    /** Runs an action that returns the health of the resource. */
+    abstract Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException;
 
-    /** Runs deepCheck; called only for kits that have one. */
-    abstract Health lookDeeply(KitContext ctx, ActionProcesses processes) throws KitException;
-
-    /** Runs standbyCheck; called only for kits that have one. */
-    abstract List<Preflight.Finding> checkStandby(KitContext ctx, ActionProcesses processes) throws KitException;
+    /** Runs an action that returns findings. */
+    abstract List<Preflight.Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes)
+            throws KitException;
 
     /** Shuts another node down, and ends when it is off; called only for kits that can. */
     abstract void shutDown(KitContext ctx, ActionProcesses processes) throws KitException;
-
-    /** Runs fenceCheck; called only for kits that have one. */
-    abstract List<Preflight.Finding> checkFencing(KitContext ctx, ActionProcesses processes) throws KitException;
 
     /** Registers the release step, before anything is put in service. */
     void announce(KitContext ctx) {}
@@ -99,33 +80,9 @@ abstract class ScriptKit implements RecoveryKit, DeepCheck, StandbyCheck, DataCh
                     String.join(" and ", missing) + " is missing; every kit needs restore and remove");
         }
         EnumSet<Ability> abilities = EnumSet.noneOf(Ability.class);
-        if (has.test(KitAction.QUICK_CHECK)) {
-            abilities.add(Ability.QUICK_CHECK);
-        }
-        if (has.test(KitAction.RECOVER)) {
-            abilities.add(Ability.RECOVER);
-        }
-        if (has.test(KitAction.DEEP_CHECK)) {
-            abilities.add(Ability.DEEP_CHECK);
-        }
-        if (has.test(KitAction.PLAN)) {
-            abilities.add(Ability.PLAN);
-        }
-        if (has.test(KitAction.PREFLIGHT)) {
-            abilities.add(Ability.PREFLIGHT);
-        }
-        if (has.test(KitAction.STANDBY_CHECK)) {
-            abilities.add(Ability.STANDBY_CHECK);
-        }
-        if (has.test(KitAction.DATA_CHECK)) {
-            abilities.add(Ability.DATA_CHECK);
-        }
-        if (has.test(KitAction.FENCE)) {
-            abilities.add(Ability.FENCE);
-        }
-        if (has.test(KitAction.FENCE_CHECK)) {
-            abilities.add(Ability.FENCE_CHECK);
-        }
+        KitAction.FUNCTIONS.stream()
+                .filter(has)
+                .forEach(action -> action.ability().ifPresent(abilities::add));
         return abilities;
     }
 
@@ -156,25 +113,22 @@ abstract class ScriptKit implements RecoveryKit, DeepCheck, StandbyCheck, DataCh
 
     @Override
     public final void remove(KitContext ctx) throws KitException {
-        run(KitAction.REMOVE, ctx, processes -> {
-            act(KitAction.REMOVE, ctx, processes);
-            return true;
-        });
+        perform(KitAction.REMOVE, ctx);
     }
 
     @Override
     public final Health quickCheck(KitContext ctx) throws KitException {
-        return run(KitAction.QUICK_CHECK, ctx, processes -> look(ctx, processes));
+        return healthBy(KitAction.QUICK_CHECK, ctx);
     }
 
     @Override
     public final Health deepCheck(KitContext ctx) throws KitException {
-        return run(KitAction.DEEP_CHECK, ctx, processes -> lookDeeply(ctx, processes));
+        return healthBy(KitAction.DEEP_CHECK, ctx);
     }
 
     @Override
     public final List<Preflight.Finding> standbyCheck(KitContext ctx) throws KitException {
-        return run(KitAction.STANDBY_CHECK, ctx, processes -> checkStandby(ctx, processes));
+        return findingsBy(KitAction.STANDBY_CHECK, ctx);
     }
 
     @Override
@@ -188,12 +142,24 @@ abstract class ScriptKit implements RecoveryKit, DeepCheck, StandbyCheck, DataCh
 
     @Override
     public final List<Preflight.Finding> fenceCheck(KitContext ctx) throws KitException {
-        return run(KitAction.FENCE_CHECK, ctx, processes -> checkFencing(ctx, processes));
+        return findingsBy(KitAction.FENCE_CHECK, ctx);
     }
 
     private void bringInService(KitAction action, KitContext ctx) throws KitException {
         ctx.gate().check();
         announce(ctx);
+        perform(action, ctx);
+    }
+
+    private Health healthBy(KitAction action, KitContext ctx) throws KitException {
+        return run(action, ctx, processes -> health(action, ctx, processes));
+    }
+
+    final List<Preflight.Finding> findingsBy(KitAction action, KitContext ctx) throws KitException {
+        return run(action, ctx, processes -> findings(action, ctx, processes));
+    }
+
+    private void perform(KitAction action, KitContext ctx) throws KitException {
         run(action, ctx, processes -> {
             act(action, ctx, processes);
             return true;

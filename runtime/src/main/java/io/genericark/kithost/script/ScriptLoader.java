@@ -52,7 +52,7 @@ final class ScriptLoader {
      */
     LoadedScript.Version version(Path entry, Path copy, Predicate<String> isHelper) throws IOException {
         if (Files.isDirectory(entry)) {
-            List<KitAction> executable = ScriptKit.FUNCTIONS.stream()
+            List<KitAction> executable = KitAction.FUNCTIONS.stream()
                     .filter(action -> Files.isExecutable(entry.resolve(action.word())))
                     .toList();
             return version(ContentHash.ofAll(entry), executable);
