@@ -1,6 +1,7 @@
 package io.genericark.core;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
@@ -62,36 +63,101 @@ public record Policy(
                 0);
     }
 
+    public Policy withCheckIntervalMillis(long next) {
+        return copy(draft -> draft.checkIntervalMillis = next);
+    }
+
+    public Policy withFailuresToAct(int next) {
+        return copy(draft -> draft.failuresToAct = next);
+    }
+
+    public Policy withRestoreTimeoutMillis(long next) {
+        return copy(draft -> draft.restoreTimeoutMillis = next);
+    }
+
+    public Policy withRemoveTimeoutMillis(long next) {
+        return copy(draft -> draft.removeTimeoutMillis = next);
+    }
+
+    public Policy withCheckTimeoutMillis(long next) {
+        return copy(draft -> draft.checkTimeoutMillis = next);
+    }
+
+    public Policy withRecoverTimeoutMillis(long next) {
+        return copy(draft -> draft.recoverTimeoutMillis = next);
+    }
+
+    public Policy with(LocalRecovery next) {
+        return copy(draft -> draft.localRecovery = next);
+    }
+
+    public Policy with(Switchback next) {
+        return copy(draft -> draft.switchback = next);
+    }
+
     public Policy with(KitMismatch next) {
-        return with(next, releaseMillis, unansweredToAct, deepCheckMillis);
+        return copy(draft -> draft.kitMismatch = next);
     }
 
     public Policy withReleaseMillis(long next) {
-        return with(kitMismatch, next, unansweredToAct, deepCheckMillis);
+        return copy(draft -> draft.releaseMillis = next);
     }
 
     public Policy withUnansweredToAct(int next) {
-        return with(kitMismatch, releaseMillis, next, deepCheckMillis);
+        return copy(draft -> draft.unansweredToAct = next);
     }
 
     public Policy withDeepCheckMillis(long next) {
-        return with(kitMismatch, releaseMillis, unansweredToAct, next);
+        return copy(draft -> draft.deepCheckMillis = next);
     }
 
-    private Policy with(KitMismatch mismatch, long release, int unanswered, long deepCheck) {
+    private Policy copy(Consumer<Draft> change) {
+        var draft = new Draft(this);
+        change.accept(draft);
         return new Policy(
-                checkIntervalMillis,
-                failuresToAct,
-                restoreTimeoutMillis,
-                removeTimeoutMillis,
-                checkTimeoutMillis,
-                recoverTimeoutMillis,
-                localRecovery,
-                switchback,
-                mismatch,
-                release,
-                unanswered,
-                deepCheck);
+                draft.checkIntervalMillis,
+                draft.failuresToAct,
+                draft.restoreTimeoutMillis,
+                draft.removeTimeoutMillis,
+                draft.checkTimeoutMillis,
+                draft.recoverTimeoutMillis,
+                draft.localRecovery,
+                draft.switchback,
+                draft.kitMismatch,
+                draft.releaseMillis,
+                draft.unansweredToAct,
+                draft.deepCheckMillis);
+    }
+
+    /** The components of a policy while one of them is replaced. */
+    private static final class Draft {
+        long checkIntervalMillis;
+        int failuresToAct;
+        long restoreTimeoutMillis;
+        long removeTimeoutMillis;
+        long checkTimeoutMillis;
+        long recoverTimeoutMillis;
+        LocalRecovery localRecovery;
+        Switchback switchback;
+        KitMismatch kitMismatch;
+        long releaseMillis;
+        int unansweredToAct;
+        long deepCheckMillis;
+
+        Draft(Policy from) {
+            checkIntervalMillis = from.checkIntervalMillis;
+            failuresToAct = from.failuresToAct;
+            restoreTimeoutMillis = from.restoreTimeoutMillis;
+            removeTimeoutMillis = from.removeTimeoutMillis;
+            checkTimeoutMillis = from.checkTimeoutMillis;
+            recoverTimeoutMillis = from.recoverTimeoutMillis;
+            localRecovery = from.localRecovery;
+            switchback = from.switchback;
+            kitMismatch = from.kitMismatch;
+            releaseMillis = from.releaseMillis;
+            unansweredToAct = from.unansweredToAct;
+            deepCheckMillis = from.deepCheckMillis;
+        }
     }
 
     /** Why an administrator may not set this policy; empty when it is valid. A stored policy may be invalid all the same. */

@@ -5,12 +5,10 @@ import io.genericark.core.Command.CreateResource;
 import io.genericark.core.CommandValidation;
 import io.genericark.core.Dependency;
 import io.genericark.core.DesiredState;
-import io.genericark.core.FailoverPolicy;
 import io.genericark.core.FencingSettings;
 import io.genericark.core.Monitoring;
 import io.genericark.core.NodeId;
 import io.genericark.core.NodeMode;
-import io.genericark.core.Policy;
 import io.genericark.core.Resource;
 import io.genericark.core.Tag;
 import io.genericark.shell.definition.Definition;
@@ -21,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -31,14 +28,6 @@ import java.util.stream.Collectors;
  * them is on lines of its own. Pure.
  */
 final class DefinitionText {
-    /** {@code resource create} takes these from the kit unless they are given. */
-    private static final Set<String> OF_KIT =
-            Set.of("restore-timeout", "remove-timeout", "check-timeout", "recover-timeout", "release");
-
-    private static final Map<String, String> DEFAULTS = PolicyWords.of(Policy.DEFAULT);
-
-    private static final Map<String, String> FAILOVER_DEFAULTS = FailoverWords.of(FailoverPolicy.DEFAULT);
-
     private final Definition definition;
     private final List<String> commands = new ArrayList<>();
 
@@ -129,33 +118,20 @@ final class DefinitionText {
         resource.nodeParameters()
                 .forEach((node, own) -> own.forEach(
                         (name, value) -> command.next().option("--param", node + "/" + name + "=" + value)));
-        var policy = PolicyWords.of(resource.policy());
         command.next();
-        policy.forEach((name, value) -> {
-            if (OF_KIT.contains(name)) {
-                command.option("--policy", name + "=" + value);
-            }
-        });
-        policy.forEach((name, value) -> {
-            if (!OF_KIT.contains(name) && !value.equals(DEFAULTS.get(name))) {
-                command.next().option("--policy", name + "=" + value);
-            }
-        });
-        FailoverWords.of(definition.rules().failoverOf(resource.tag())).forEach((name, value) -> {
-            if (!value.equals(FAILOVER_DEFAULTS.get(name))) {
-                command.next().option("--policy", name + "=" + value);
-            }
-        });
+        PolicyTable.RESOURCE.fromKit(resource.policy()).forEach(policy -> command.option("--policy", policy));
+        PolicyTable.RESOURCE
+                .changed(resource.policy())
+                .forEach(policy -> command.next().option("--policy", policy));
+        PolicyTable.FAILOVER
+                .changed(definition.rules().failoverOf(resource.tag()))
+                .forEach(policy -> command.next().option("--policy", policy));
         return command;
     }
 
     private static WrittenCommand colocation(Tag tag, Colocation colocation) {
         var command = new WrittenCommand("resource", "set", tag.value());
-        ColocationWords.of(colocation).forEach((name, others) -> {
-            if (!others.isEmpty()) {
-                command.option("--policy", name + "=" + others);
-            }
-        });
+        PolicyTable.COLOCATION.changed(colocation).forEach(policy -> command.option("--policy", policy));
         return command;
     }
 

@@ -1,6 +1,5 @@
 package io.genericark.shell.command;
 
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.stream.Stream;
 
@@ -14,15 +13,14 @@ final class PolicyNames implements Iterable<String> {
 
     @Override
     public Iterator<String> iterator() {
-        return Arrays.stream(PolicyWords.KNOWN.split(" ", -1))
-                .flatMap(this::values)
-                .iterator();
+        return PolicyTable.rows().flatMap(this::values).iterator();
     }
 
-    private Stream<String> values(String known) {
-        var name = known.substring(0, known.indexOf('=') + 1);
-        return known.indexOf('|') > 0 && ark.begun().startsWith(name)
-                ? Arrays.stream(known.substring(name.length()).split("\\|", -1)).map(name::concat)
+    private Stream<String> values(PolicyGroup.Row<?, ?> row) {
+        var name = row.name() + "=";
+        var choices = row.type().choices();
+        return !choices.isEmpty() && ark.begun().startsWith(name)
+                ? choices.stream().map(name::concat)
                 : Stream.of(name);
     }
 }

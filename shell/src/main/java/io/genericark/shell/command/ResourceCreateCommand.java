@@ -20,8 +20,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(name = "create", description = "Creates a resource, out of service. To bring it in service: ark restore TAG.")
 final class ResourceCreateCommand implements Callable<Integer> {
@@ -66,11 +68,16 @@ final class ResourceCreateCommand implements Callable<Integer> {
             names = "--policy",
             paramLabel = "NAME=VALUE",
             completionCandidates = PolicyNames.class,
-            description = PolicyWords.KNOWN)
+            descriptionKey = PolicyHelp.KEY)
     private Map<String, String> policy = new LinkedHashMap<>();
 
     ResourceCreateCommand(Ark ark) {
         this.ark = ark;
+    }
+
+    @Spec
+    void describePolicies(CommandSpec spec) {
+        spec.resourceBundle(new PolicyHelp());
     }
 
     @Override
@@ -80,8 +87,8 @@ final class ResourceCreateCommand implements Callable<Integer> {
         var found = KitCheck.find(ark.node().kitsToUse(kit), kit);
         var given = NodeParameters.split(parameters);
         KitCheck.complete(found, given);
-        var colocation = ColocationWords.change(Colocation.ANY, ColocationWords.takeFrom(policy));
-        var failover = FailoverWords.change(FailoverPolicy.DEFAULT, FailoverWords.takeFrom(policy));
+        var colocation = PolicyTable.COLOCATION.change(Colocation.ANY, PolicyTable.COLOCATION.takeFrom(policy));
+        var failover = PolicyTable.FAILOVER.change(FailoverPolicy.DEFAULT, PolicyTable.FAILOVER.takeFrom(policy));
         var resource = new Resource(
                 tag,
                 kit,
@@ -89,7 +96,7 @@ final class ResourceCreateCommand implements Callable<Integer> {
                 given.everywhere(),
                 given.byNode(),
                 extend == null ? new TreeMap<>() : Extensions.parse(extend),
-                PolicyWords.change(policyOf(found), policy),
+                PolicyTable.RESOURCE.change(policyOf(found), policy),
                 io.genericark.core.DesiredState.OUT_OF_SERVICE,
                 io.genericark.core.Monitoring.ON);
         var exit = new CommandSubmitter(ark).now(new CreateResource(resource));
@@ -140,12 +147,11 @@ final class ResourceCreateCommand implements Callable<Integer> {
     }
 
     private static Policy policyOf(AdminReply.Kit kit) {
-        var timeouts = PolicyWords.timeouts(
-                Policy.DEFAULT,
-                kit.restoreTimeoutMillis(),
-                kit.removeTimeoutMillis(),
-                kit.checkTimeoutMillis(),
-                kit.recoverTimeoutMillis());
-        return timeouts.withReleaseMillis(Math.min(kit.releaseMillis(), Policy.LONGEST_RELEASE_MILLIS));
+        return Policy.DEFAULT
+                .withRestoreTimeoutMillis(kit.restoreTimeoutMillis())
+                .withRemoveTimeoutMillis(kit.removeTimeoutMillis())
+                .withCheckTimeoutMillis(kit.checkTimeoutMillis())
+                .withRecoverTimeoutMillis(kit.recoverTimeoutMillis())
+                .withReleaseMillis(Math.min(kit.releaseMillis(), Policy.LONGEST_RELEASE_MILLIS));
     }
 }

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @picocli.CommandLine.Command(
         name = "set",
@@ -47,7 +49,7 @@ final class ResourceSetCommand implements Callable<Integer> {
             names = "--policy",
             paramLabel = "NAME=VALUE",
             completionCandidates = PolicyNames.class,
-            description = PolicyWords.KNOWN)
+            descriptionKey = PolicyHelp.KEY)
     private Map<String, String> policy = new LinkedHashMap<>();
 
     @Option(
@@ -65,6 +67,11 @@ final class ResourceSetCommand implements Callable<Integer> {
 
     ResourceSetCommand(Ark ark) {
         this.ark = ark;
+    }
+
+    @Spec
+    void describePolicies(CommandSpec spec) {
+        spec.resourceBundle(new PolicyHelp());
     }
 
     @Override
@@ -109,18 +116,18 @@ final class ResourceSetCommand implements Callable<Integer> {
             given.byNode().forEach((node, own) -> changes.add(new Command.SetNodeParameters(tag, node, own)));
         }
         var others = new LinkedHashMap<>(policy);
-        var failover = FailoverWords.takeFrom(others);
-        var colocation = ColocationWords.takeFrom(others);
+        var failover = PolicyTable.FAILOVER.takeFrom(others);
+        var colocation = PolicyTable.COLOCATION.takeFrom(others);
         if (!others.isEmpty()) {
-            changes.add(new Command.SetPolicy(tag, PolicyWords.change(resource.policy(), others)));
+            changes.add(new Command.SetPolicy(tag, PolicyTable.RESOURCE.change(resource.policy(), others)));
         }
         if (!failover.isEmpty()) {
             var now = look.state().policies().rules().failoverOf(tag);
-            changes.add(new Command.SetFailover(tag, FailoverWords.change(now, failover)));
+            changes.add(new Command.SetFailover(tag, PolicyTable.FAILOVER.change(now, failover)));
         }
         if (!colocation.isEmpty()) {
             var now = look.state().policies().rules().colocationOf(tag);
-            changes.add(new Command.SetColocation(tag, ColocationWords.change(now, colocation)));
+            changes.add(new Command.SetColocation(tag, PolicyTable.COLOCATION.change(now, colocation)));
         }
         return changes;
     }

@@ -11,17 +11,17 @@ import java.util.Map;
 final class ShownValues implements Wording {
     @Override
     public Map<String, String> policy(Policy policy) {
-        return PolicyWords.of(policy);
+        return PolicyTable.RESOURCE.texts(policy);
     }
 
     @Override
     public Map<String, String> failover(FailoverPolicy policy) {
-        return FailoverWords.of(policy);
+        return PolicyTable.FAILOVER.texts(policy);
     }
 
     @Override
     public Map<String, String> colocation(Colocation colocation) {
-        var words = ColocationWords.of(colocation);
+        var words = PolicyTable.COLOCATION.texts(colocation);
         words.replaceAll((name, others) -> others.isEmpty() ? "nothing" : others);
         return words;
     }
