@@ -100,7 +100,7 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
         on(
                 "node-a",
                 PageCommands.of("start/install.md")
-                        .between("**A service.**", THIRD_NODE)
+                        .between("### 4. A service", THIRD_NODE)
                         .commands());
     }
 

@@ -40,8 +40,8 @@ class TwoMachinesIT {
         var page = PageCommands.of("start/install.md");
         cluster.boot("--bind=" + shared + ":/mnt/ark");
         cluster.onAll("cd /packages\n"
-                + page.between("**The package**", "**The cluster**").commands());
-        cluster.on("node-a", page.between("**The cluster**", "**A service.**").commands());
+                + page.between("### 2. The package", "### 3. The cluster").commands());
+        cluster.on("node-a", page.between("### 3. The cluster", "### 4. A service").commands());
         cluster.serve();
         cluster.on("node-a", SECOND_PAGE_AND_UNIT);
         cluster.watch(Duration.ofMillis(50), directory.resolve("answers"));
