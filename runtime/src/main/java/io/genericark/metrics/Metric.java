@@ -3,7 +3,7 @@ package io.genericark.metrics;
 import java.util.List;
 
 /**
- * Everything that is exported, with its labels and meaning; {@code docs/operate/monitoring.md} has the same table. Every series has the label
+ * Everything that is exported, with its labels and meaning; {@code docs/reference/metrics.md} is generated from it. Every series has the label
  * {@code cluster} in addition.
  */
 public enum Metric {

@@ -45,12 +45,16 @@ public final class AgentMain implements Callable<Integer> {
         this.manager = manager;
     }
 
+    /** The grammar of {@code ark agent}. */
+    public static CommandLine commandLine() {
+        return new CommandLine(new AgentMain(ServiceManager.ofThisProcess()));
+    }
+
     /** Runs the node; the process ends with it. */
     public static void main(String[] args) {
-        var manager = ServiceManager.ofThisProcess();
         var own =
                 args.length > 0 && args[0].equals("agent") ? java.util.Arrays.copyOfRange(args, 1, args.length) : args;
-        var exit = new CommandLine(new AgentMain(manager))
+        var exit = commandLine()
                 .setExecutionExceptionHandler((e, line, parsed) -> {
                     System.err.println("ark agent: " + e.getMessage());
                     return 1;

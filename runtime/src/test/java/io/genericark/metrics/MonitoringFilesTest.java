@@ -67,7 +67,7 @@ class MonitoringFilesTest {
 
     @Test
     void thePageListsEveryMetric() throws IOException {
-        assertThat(rows(Files.readString(ROOT.resolve("docs/operate/monitoring.md"))))
+        assertThat(rows(Files.readString(ROOT.resolve("docs/reference/metrics.md"))))
                 .containsExactlyElementsOf(Arrays.stream(Metric.values())
                         .map(MonitoringFilesTest::row)
                         .toList());
@@ -75,9 +75,9 @@ class MonitoringFilesTest {
 
     @Test
     void whatThePageCallsTheSameOnEveryNodeIsTheSame() throws IOException {
-        var page = Files.readString(ROOT.resolve("docs/operate/monitoring.md"));
+        var page = Files.readString(ROOT.resolve("docs/reference/metrics.md"));
         var ofCluster = new HashSet<String>();
-        rows(page.substring(page.indexOf("### The cluster"))).forEach(row -> ofCluster.addAll(names(row)));
+        rows(page.substring(page.indexOf("## Cluster metrics"))).forEach(row -> ofCluster.addAll(names(row)));
         var cluster = new SmallCluster();
         assertThat(ofCluster).isNotEmpty();
         assertThat(seriesOf(ofCluster, cluster.series(SmallCluster.A, Quorum.YES)))

@@ -72,7 +72,8 @@ public final class DemoMain implements Callable<Integer> {
         System.exit(commandLine().execute(own));
     }
 
-    static CommandLine commandLine() {
+    /** The grammar of {@code ark demo}. */
+    public static CommandLine commandLine() {
         var line = new CommandLine(new DemoMain());
         line.getCommandSpec().usageMessage().footer(footer());
         return line;

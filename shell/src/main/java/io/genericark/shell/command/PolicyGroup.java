@@ -15,10 +15,10 @@ import picocli.CommandLine.TypeConversionException;
  * @param <R> the stored record
  * @param defaults the record of a resource on which no policy was set
  */
-record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
+public record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
 
     /** Where {@code resource create} gets a value that is not given. */
-    enum Default {
+    public enum Default {
         FIXED,
         FROM_KIT
     }
@@ -26,9 +26,9 @@ record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
     /**
      * One policy.
      *
-     * @param help Markdown for the reference page; the first sentence is its summary
+     * @param help Markdown for the reference page; the first line is its summary
      */
-    record Row<R, V>(
+    public record Row<R, V>(
             String name,
             PolicyType<V> type,
             Default origin,
@@ -40,7 +40,7 @@ record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
             this(name, type, Default.FIXED, getter, setter, help);
         }
 
-        String text(R stored) {
+        public String text(R stored) {
             return type.printer().apply(getter.apply(stored));
         }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Every policy that users can set on a resource, grouped by the record that stores it. Parsing, help, completion, plans, export and
  * {@code docs/reference/policies.md} all follow from these rows.
  */
-final class PolicyTable {
+public final class PolicyTable {
     static final PolicyGroup<Policy> RESOURCE = new PolicyGroup<>(
             Policy.DEFAULT,
             List.of(
@@ -214,7 +214,7 @@ final class PolicyTable {
             If `cache` has `only-with=db`, it follows `db`. The policy sets no start order, and a failure of `cache` does not
             move `db`. If both must start in order and move together, use `ark resource depend cache db` instead.""")));
 
-    static final List<PolicyGroup<?>> GROUPS = List.of(RESOURCE, FAILOVER, COLOCATION);
+    public static final List<PolicyGroup<?>> GROUPS = List.of(RESOURCE, FAILOVER, COLOCATION);
 
     private PolicyTable() {}
 

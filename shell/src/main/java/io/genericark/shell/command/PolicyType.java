@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param printer writes what the parser reads
  * @param problem the message for the name of a policy and an invalid value
  */
-record PolicyType<V>(
+public record PolicyType<V>(
         String sample,
         String accepted,
         Function<String, V> parser,

@@ -1,0 +1,59 @@
+package io.genericark.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.ParameterException;
+
+/** The pages that need no process. {@link KitsPageIT} checks the page of kits. */
+class ReferencePagesTest {
+    @Test
+    void theCommandsPageIsCurrentAndEveryCommandHasAnExampleThatParses() throws IOException {
+        CommandsPage.generate().assertCurrent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ark node drian node-a", "ark switchover web", "ark events --since soon", "ark agent"})
+    void aWrongExampleDoesNotParse(String line) {
+        var grammar = new Grammar();
+
+        assertThatThrownBy(() -> grammar.parse(line)).isInstanceOf(ParameterException.class);
+    }
+
+    @Test
+    void theConfigurationPageIsCurrent() throws IOException {
+        ConfigurationPage.generate().assertCurrent();
+    }
+
+    @Test
+    void everyKeyOfReferenceConfIsDescribed() throws IOException {
+        var conf = ConfigurationPage.referenceConf();
+        var described = ConfigurationPage.settings(conf).stream()
+                .filter(setting ->
+                        !setting.value().isEmpty() && !setting.comment().isEmpty())
+                .map(ConfigurationPage.Setting::key)
+                .toList();
+        var withoutNulls =
+                ConfigFactory.parseString(conf.replace("= null", "= none")).resolve();
+
+        assertThat(withoutNulls.entrySet().stream().map(Map.Entry::getKey))
+                .contains("ark.cluster.name", "ark.timing.election.min")
+                .allMatch(key -> described.stream().anyMatch(own -> (key + ".").startsWith(own + ".")));
+    }
+
+    @Test
+    void thePoliciesPageIsCurrent() throws IOException {
+        PoliciesPage.generate().assertCurrent();
+    }
+
+    @Test
+    void theMetricsPageIsCurrent() throws IOException {
+        MetricsPage.generate().assertCurrent();
+    }
+}
