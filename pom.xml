@@ -12,6 +12,7 @@
   <description>High-availability cluster runtime for stateful services on AWS and on plain machines.</description>
 
   <modules>
+    <module>testbed/support</module>
     <module>plugin-api</module>
     <module>aws-sim</module>
     <module>core</module>
@@ -32,6 +33,7 @@
     <module>dist</module>
     <module>testbed</module>
     <module>testbed/simulation</module>
+    <module>testbed/demos</module>
     <module>testbed/lint</module>
     <module>testbed/tally</module>
   </modules>
@@ -72,10 +74,18 @@
 
     <!-- Options every JVM of ours runs with; each is explained in docs/internals/adr/0001-build-and-jvm.md. -->
     <ark.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dpolyglot.engine.WarnInterpreterOnly=false</ark.jvm.args>
-    <!-- JUnit tag of tests that only mvn -Pfull verify runs: they take long, and are variants of what every build runs. -->
-    <ark.left.out>long</ark.left.out>
+    <!-- Level 1 of the tests (CONTRIBUTING.md); the profiles level2, level3 and full override these properties. -->
+    <!-- JUnit tag expressions: the unit tests and the end-to-end tests that do not run -->
+    <ark.excluded.tests>ci | long</ark.excluded.tests>
+    <ark.excluded.its>!smoke</ark.excluded.its>
+    <!-- registers UntaggedProcessCheck -->
+    <ark.process.check>true</ark.process.check>
+    <!-- format check, Error Prone and NullAway -->
+    <ark.lint.skip>true</ark.lint.skip>
+    <!-- class-data archives, which pay only when tests start many processes -->
+    <ark.training.skip>true</ark.training.skip>
+
     <skipTests>false</skipTests>
-    <ark.training.skip>${skipTests}</ark.training.skip>
     <!-- Tests end before better code pays; but for the simulation, whose module takes this back. -->
     <ark.test.compiler>-XX:TieredStopAtLevel=1</ark.test.compiler>
     <!-- Simulation: -Dark.seeds=N runs N seeds, -Dark.seed=N replays one; 0 threads is one for each core. -->
@@ -122,6 +132,7 @@
         <scope>import</scope>
       </dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>aws-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ratis-atomic-file</artifactId><version>${project.version}</version></dependency>
@@ -208,9 +219,10 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${ark.jvm.args} ${ark.test.compiler} -Xmx1g -XX:+UseSerialGC</argLine>
-            <excludedGroups>${ark.left.out}</excludedGroups>
+            <excludedGroups>${ark.excluded.tests}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <junit.jupiter.extensions.autodetection.enabled>${ark.process.check}</junit.jupiter.extensions.autodetection.enabled>
               <ark.seeds>${ark.seeds}</ark.seeds>
               <ark.seed>${ark.seed}</ark.seed>
               <ark.threads>${ark.threads}</ark.threads>
@@ -225,7 +237,7 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${ark.jvm.args} ${ark.test.compiler} -Xmx512m -XX:+UseSerialGC</argLine>
-            <excludedGroups>${ark.left.out}</excludedGroups>
+            <excludedGroups>${ark.excluded.its}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <ark.root>${maven.multiModuleProjectDirectory}</ark.root>
@@ -326,15 +338,81 @@
 
   <profiles>
     <profile>
-      <id>full</id>
+      <!-- Lint, and the tests of level 2 alone. -->
+      <id>level2</id>
       <properties>
-        <ark.left.out>nothing</ark.left.out>
+        <ark.excluded.tests>!safety &amp; (long | !ci)</ark.excluded.tests>
+        <ark.excluded.its>!safety &amp; (long | smoke)</ark.excluded.its>
+        <ark.process.check>false</ark.process.check>
+        <ark.lint.skip>false</ark.lint.skip>
+        <ark.training.skip>${skipTests}</ark.training.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The tests of level 3 alone. -->
+      <id>level3</id>
+      <properties>
+        <ark.excluded.tests>safety | !long</ark.excluded.tests>
+        <ark.excluded.its>safety | !long</ark.excluded.its>
+        <ark.process.check>false</ark.process.check>
+        <ark.training.skip>${skipTests}</ark.training.skip>
       </properties>
       <modules>
         <module>testbed/interleavings</module>
-        <module>testbed/demos</module>
         <module>packages</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Lint, and all three levels. -->
+      <id>full</id>
+      <properties>
+        <ark.excluded.tests>nothing</ark.excluded.tests>
+        <ark.excluded.its>nothing</ark.excluded.its>
+        <ark.process.check>false</ark.process.check>
+        <ark.lint.skip>false</ark.lint.skip>
+        <ark.training.skip>${skipTests}</ark.training.skip>
+      </properties>
+      <modules>
+        <module>testbed/interleavings</module>
+        <module>packages</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- A test that is named with -Dtest runs whatever its level. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <ark.excluded.tests>nothing</ark.excluded.tests>
+        <ark.process.check>false</ark.process.check>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The same for -Dit.test. -->
+      <id>named-it</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <ark.excluded.its>nothing</ark.excluded.its>
+        <ark.training.skip>${skipTests}</ark.training.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency><groupId>io.genericark</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- Formatting is checked when Maven was started by a JDK that can parse the sources; that one also starts our programs. -->
@@ -343,7 +421,7 @@
         <jdk>[25,)</jdk>
       </activation>
       <properties>
-        <spotless.check.skip>false</spotless.check.skip>
+        <spotless.check.skip>${ark.lint.skip}</spotless.check.skip>
         <ark.java>${java.home}/bin/java</ark.java>
       </properties>
     </profile>
@@ -387,14 +465,15 @@
     </profile>
     <profile>
       <!-- mvn -Psoak [-Dark.seeds=N]: the simulation alone, on all cores. Of the other modules nothing is built:
-           core and testbed/simulation take the skips back. -->
+           core, testbed/support and testbed/simulation take the skips back. -->
       <id>soak</id>
       <properties>
+        <ark.excluded.tests>nothing</ark.excluded.tests>
+        <ark.process.check>false</ark.process.check>
         <ark.seeds>20000</ark.seeds>
         <ark.threads>0</ark.threads>
         <maven.main.skip>true</maven.main.skip>
         <maven.test.skip>true</maven.test.skip>
-        <ark.training.skip>true</ark.training.skip>
       </properties>
       <build>
         <defaultGoal>test</defaultGoal>

@@ -23,6 +23,7 @@
     <dependency><groupId>io.genericark</groupId><artifactId>dist</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <!-- makes the class-data archives -->
     <dependency><groupId>io.genericark</groupId><artifactId>testbed</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -69,7 +69,7 @@
           <execution>
             <id>default</id>
             <configuration>
-              <excludedGroups>${ark.left.out} | alone | demos | packages</excludedGroups>
+              <excludedGroups>(${ark.excluded.its}) | alone | demos | packages</excludedGroups>
             </configuration>
           </execution>
           <!-- What takes all of the CPU on purpose, or must not miss a single deadline. -->
@@ -98,6 +98,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${ark.training.skip}</skip>
               <executable>${ark.java}</executable>
               <arguments>
                 <argument>--enable-native-access=ALL-UNNAMED</argument>

@@ -18,6 +18,7 @@
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><type>pom</type><scope>runtime</scope></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- our signatures and region names are compared with theirs -->
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><scope>test</scope></dependency>

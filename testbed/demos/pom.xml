@@ -18,6 +18,7 @@
     <!-- After the tests of that module: each node of a demo has a session with a high priority, and while they start, the nodes
          of those tests get too little CPU to keep their leases. -->
     <dependency><groupId>io.genericark</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -40,6 +40,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${ark.lint.skip}</skip>
               <executable>${project.basedir}/run</executable>
               <environmentVariables>
                 <MAVEN_JAVA_HOME>${java.home}</MAVEN_JAVA_HOME>

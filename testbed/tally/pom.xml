@@ -20,6 +20,7 @@
   <!-- The modules that end last: those that no other waits for. -->
   <dependencies>
     <dependency><groupId>io.genericark</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>demos</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>simulation</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>lint</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-tests</artifactId><version>${project.version}</version><type>pom</type></dependency>
@@ -60,10 +61,16 @@
 
   <profiles>
     <profile>
+      <id>level3</id>
+      <dependencies>
+        <dependency><groupId>io.genericark</groupId><artifactId>interleavings</artifactId><version>${project.version}</version><type>pom</type></dependency>
+        <dependency><groupId>io.genericark</groupId><artifactId>packages</artifactId><version>${project.version}</version><type>pom</type></dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>full</id>
       <dependencies>
         <dependency><groupId>io.genericark</groupId><artifactId>interleavings</artifactId><version>${project.version}</version><type>pom</type></dependency>
-        <dependency><groupId>io.genericark</groupId><artifactId>demos</artifactId><version>${project.version}</version><type>pom</type></dependency>
         <dependency><groupId>io.genericark</groupId><artifactId>packages</artifactId><version>${project.version}</version><type>pom</type></dependency>
       </dependencies>
     </profile>

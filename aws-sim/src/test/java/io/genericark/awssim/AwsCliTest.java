@@ -2,13 +2,12 @@ package io.genericark.awssim;
 
 import static io.genericark.awssim.OneVpc.REGION;
 import static io.genericark.awssim.OneVpc.VIP;
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult.Delivered;
 import io.genericark.awssim.world.ResourceId.SubnetId;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,8 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,10 +32,7 @@ class AwsCliTest {
 
     @BeforeEach
     void findCli() {
-        boolean installed = Stream.of(
-                        Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1))
-                .anyMatch(d -> Files.isExecutable(Path.of(d, "aws")));
-        assumeTrue(installed, "skipped: no 'aws' on PATH; install the AWS CLI to run this test");
+        requireProgram("aws", "awscli");
         world.region(REGION);
     }
 

@@ -1,7 +1,7 @@
 package io.genericark.awssim;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.awssim.topology.Topology;
 import io.genericark.awssim.topology.TopologyBuilder;
@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The boto3 script {@code testbed/moto/topology.py} runs against aws-sim unchanged; skipped without boto3. */
+@Tag("ci")
 class TopologyScriptTest {
     private static final int NOT_STARTED = -1;
 
@@ -37,7 +39,7 @@ class TopologyScriptTest {
     @Test
     void threeRegionsAreBuiltInWhichTheVipIsReachedFromEverySubnet() throws Exception {
         Path script = script();
-        assumeTrue(python("-c", "import boto3") == 0, "skipped: python3 has no boto3");
+        require(python("-c", "import boto3") == 0, "python3 has no boto3");
         TopologyBuilder.build(world, Topology.named("empty"));
         int exit = python(script.toString());
         assertThat(exit).as(() -> read("err")).isZero();

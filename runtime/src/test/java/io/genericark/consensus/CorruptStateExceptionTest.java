@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A peer whose files were damaged while it was down; see docs/internals/adr/0003. */
+@Tag("ci")
 class CorruptStateExceptionTest {
     private static final int NO_SNAPSHOT = 1_000_000;
     private static final int COMMANDS = 30;

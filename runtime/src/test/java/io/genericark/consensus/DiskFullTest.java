@@ -1,9 +1,9 @@
 package io.genericark.consensus;
 
 import static io.genericark.consensus.Trio.LIMIT;
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -17,12 +17,14 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AtomicFileOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One peer's disk is full: that peer stops and reports it, the others continue. */
+@Tag("ci")
 class DiskFullTest {
     private static final PeerId VICTIM = new PeerId("n3");
 
@@ -34,9 +36,9 @@ class DiskFullTest {
     @BeforeEach
     void mountASmallDisk() throws Exception {
         small = Files.createDirectory(root.resolve("small"));
-        assumeThat(run("mount", "-t", "tmpfs", "-o", "size=2m", "ark-test", small.toString()))
-                .as("mounting a small tmpfs takes root")
-                .isZero();
+        require(
+                run("mount", "-t", "tmpfs", "-o", "size=2m", "ark-test", small.toString()) == 0,
+                "mounting a small tmpfs takes root");
     }
 
     @AfterEach

@@ -13,10 +13,12 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower has a first entry of term 1 that was never committed. The leader of term 5, played by the test, has another one. */
+@Tag("ci")
 class FirstEntryTest {
     private static final PeerId FOLLOWER = new PeerId("n1");
     private static final PeerId LEADER = new PeerId("n2");

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers that reach each other on several networks. */
+@Tag("ci")
 class PeerAddressesTest {
     /** The other address is taken by another program for one of the two. */
     @Test

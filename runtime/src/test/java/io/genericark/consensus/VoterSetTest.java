@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.FileUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A peer that has lost its files: it does not count until it was removed and added again. */
+@Tag("ci")
 class VoterSetTest {
     private static final int NO_SNAPSHOT = 1_000_000;
 

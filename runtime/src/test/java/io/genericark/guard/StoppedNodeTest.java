@@ -14,10 +14,12 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stopped or killed node process: what it held is released anyway. */
+@Tag("ci")
 class StoppedNodeTest {
     @TempDir
     Path directory;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * later minor version loads it and runs all that it can do. It uses every part of the API; a test that fails here means that
  * the jars of vendors break.
  */
+@Tag("ci")
 class EarlierKitTest {
 
     @TempDir

@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Directories of executables, in a real kit-host process that all tests share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class ExecutableKitTest {
 
     private static final String IGNORES_TERM = "trap '' TERM; setsid sleep 600 & sleep 600 & while :; do sleep 1; done";

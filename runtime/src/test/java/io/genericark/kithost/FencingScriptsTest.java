@@ -8,10 +8,12 @@ import io.genericark.kithost.protocol.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts that shut nodes down need neither restore nor remove, and only a clear success counts. */
+@Tag("ci")
 class FencingScriptsTest {
 
     @Test

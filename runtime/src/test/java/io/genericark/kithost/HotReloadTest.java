@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The life of a script in a real kit-host: made, edited, broken, mended, deleted, while actions run. */
+@Tag("ci")
 class HotReloadTest {
 
     /** A kind of script, and how one says {@code word} when it is checked, and waits for the file {@code go}. */

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left when a kit-host ends, whoever ended it. */
+@Tag("ci")
 class KitHostDeathTest {
 
     @TempDir

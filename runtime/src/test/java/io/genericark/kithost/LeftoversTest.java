@@ -3,8 +3,8 @@ package io.genericark.kithost;
 import static io.genericark.kithost.protocol.KitAction.QUICK_CHECK;
 import static io.genericark.kithost.protocol.KitAction.REMOVE;
 import static io.genericark.kithost.protocol.KitAction.RESTORE;
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.kithost.protocol.FromHost;
 import io.genericark.kithost.protocol.Outcome;
@@ -18,12 +18,14 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is left of a resource when its remove says that it has succeeded. */
+@Tag("ci")
 class LeftoversTest {
 
     @TempDir
@@ -33,7 +35,7 @@ class LeftoversTest {
 
     @BeforeAll
     static void requireControlGroups() {
-        assumeTrue(ControlGroups.areUsable(), "control groups (cgroup v2) cannot be made here");
+        require(ControlGroups.areUsable(), "control groups (cgroup v2) cannot be made here");
     }
 
     @BeforeEach

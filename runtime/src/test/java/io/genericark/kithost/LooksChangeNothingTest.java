@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an administrator has a kit look at passes no gate, although its node holds a lease. */
+@Tag("ci")
 class LooksChangeNothingTest {
 
     private static final String KIT = """

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -180,6 +181,7 @@ class PluginFilesTest {
     }
 
     @Test
+    @Tag("ci")
     void aZipBringsItsOwnLibraries() throws Exception {
         var plugins = Files.createDirectories(directory.resolve("plugins"));
         KitJar.build(

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Python asks the host for the same things as JavaScript, on either engine; what they do is in {@link ScriptCallsTest}. */
+@Tag("ci")
 class PythonCallsTest {
 
     private static final long TIMEOUT_MILLIS = 30_000;

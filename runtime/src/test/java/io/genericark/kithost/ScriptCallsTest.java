@@ -6,9 +6,9 @@ import static io.genericark.kithost.protocol.KitAction.PLAN;
 import static io.genericark.kithost.protocol.KitAction.PREFLIGHT;
 import static io.genericark.kithost.protocol.KitAction.QUICK_CHECK;
 import static io.genericark.kithost.protocol.KitAction.RESTORE;
+import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.genericark.api.DataCheck;
@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What scripts ask of the host, in a real kit-host process that all tests share. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class ScriptCallsTest {
 
     private static final String SECRET = "correct horse battery staple";
@@ -96,7 +98,7 @@ class ScriptCallsTest {
     }
 
     private static void assumeRoot() {
-        assumeTrue(Account.ownUid() == 0, "only root can become another user");
+        requireRoot();
     }
 
     // ---- exec ---------------------------------------------------------------------------------------------------

@@ -1,8 +1,8 @@
 package io.genericark.kithost;
 
 import static io.genericark.kithost.protocol.KitAction.RESTORE;
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.kithost.protocol.FromHost;
 import io.genericark.kithost.protocol.RefusedFile;
@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -22,10 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is said of ctx in types and docs is what scripts are given, and the samples keep to it. */
+@Tag("ci")
 class ScriptTypesTest {
 
     private static final Path SCRIPTS = SampleKits.DIRECTORY;
@@ -116,7 +117,7 @@ class ScriptTypesTest {
 
     @Test
     void theSamplesInJavaScriptKeepToTheTypes() throws Exception {
-        requireProgram("tsc");
+        requireProgram("tsc", "npm && npm install --global typescript");
         copy("types/ark.d.ts", "jsconfig.json");
         for (Path sample : samples("m?js")) {
             String text = Files.readString(sample);
@@ -151,7 +152,7 @@ class ScriptTypesTest {
 
     @Test
     void theSamplesInPythonKeepToTheTypes() throws Exception {
-        requireProgram("mypy");
+        requireProgram("mypy", "mypy");
         copy("types/ark.pyi");
         List<String> mypy = List.of("env", "MYPYPATH=types", "mypy", "--check-untyped-defs", "--no-strict-optional");
         for (Path sample : samples("py")) {
@@ -174,7 +175,7 @@ class ScriptTypesTest {
 
     @Test
     void theProgramsOfTheTestbedKeepToTheirTypes() throws Exception {
-        requireProgram("mypy");
+        requireProgram("mypy", "mypy");
         Path testbed = SCRIPTS.resolveSibling("testbed");
 
         assertThat(output(
@@ -199,15 +200,6 @@ class ScriptTypesTest {
                     .sorted()
                     .toList();
         }
-    }
-
-    private static void requireProgram(String name) {
-        boolean there = Arrays.stream(String.valueOf(System.getenv("PATH")).split(":", -1))
-                .anyMatch(path -> Files.isExecutable(Path.of(path, name)));
-        if ("1".equals(System.getenv("ARK_REQUIRE_SERVICES"))) {
-            assertThat(there).as("%s is on the PATH", name).isTrue();
-        }
-        assumeTrue(there, name + " is not installed");
     }
 
     private String output(String... command) throws Exception {

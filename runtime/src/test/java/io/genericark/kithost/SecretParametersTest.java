@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Parameters that are given as {@code secret:NAME}, in a real kit-host. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("ci")
 class SecretParametersTest {
 
     private static final String SECRET = "it's a \"battery\" staple";

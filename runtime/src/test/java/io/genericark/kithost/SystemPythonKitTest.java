@@ -1,8 +1,10 @@
 package io.genericark.kithost;
 
 import io.genericark.kithost.script.Python;
+import org.junit.jupiter.api.Tag;
 
 /** Python files on the system's python3. */
+@Tag("ci")
 class SystemPythonKitTest extends PythonKitContract {
 
     SystemPythonKitTest() {

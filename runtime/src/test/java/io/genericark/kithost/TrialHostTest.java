@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.kithost.protocol.FromHost;
 import io.genericark.kithost.protocol.RefusedFile;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class TrialHostTest {
     private static FromHost.Ready refusing(String reason) {
         return new FromHost.Ready(List.of(), List.of(new RefusedFile("db.py", reason)), List.of());

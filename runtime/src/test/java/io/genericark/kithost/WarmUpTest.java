@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kit jars that can warm up, in a real kit-host process: one does, one never ends with it, one breaks, and one is not used. */
+@Tag("ci")
 class WarmUpTest {
 
     /** Healthy once warmed up, on a thread that has the jar's class loader. */

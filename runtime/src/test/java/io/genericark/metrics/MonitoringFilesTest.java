@@ -1,8 +1,8 @@
 package io.genericark.metrics;
 
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.admin.NodeReport.Quorum;
 import java.io.IOException;
@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -116,8 +117,9 @@ class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("ci")
     void prometheusAcceptsMetricsRulesAndQueries() throws Exception {
-        assumeTrue(hasPromtool() || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), "promtool is not here");
+        requireProgram("promtool", "prometheus");
         var metrics = Files.writeString(
                 directory.resolve("ark.prom"),
                 TextFormat.PROMETHEUS.text(new SmallCluster().metrics(SmallCluster.A, Quorum.YES)));
@@ -125,11 +127,6 @@ class MonitoringFilesTest {
         promtool(
                 null, "check", "rules", "prometheus-rules.yml", queriesAsRules().toString());
         promtool(null, "test", "rules", "prometheus-rules-test.yml", "prometheus-rules-day-test.yml");
-    }
-
-    private static boolean hasPromtool() {
-        return Arrays.stream(String.valueOf(System.getenv("PATH")).split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
     }
 
     private Path queriesAsRules() throws IOException {

@@ -26,9 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class ConsensusLogTest {
     private static final NodeId A = new NodeId("node-a");
     private static final Duration LIMIT = Duration.ofSeconds(60);

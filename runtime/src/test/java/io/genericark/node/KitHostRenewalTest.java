@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A kit-host is replaced while something keeps the old one busy: all other resources stay monitored. Real guard and
  * kit-hosts.
  */
+@org.junit.jupiter.api.Tag("ci")
 class KitHostRenewalTest {
     private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 

@@ -206,6 +206,7 @@ class RebootEscalationTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("ci")
     void theRealMachineRemembersAndReportsTheExitCode(@TempDir Path path) throws Exception {
         try (var directory = StateDirectory.open(path)) {
             var real = new RebootCommand(List.of("sh", "-c", "echo denied; exit 4"), directory, path);

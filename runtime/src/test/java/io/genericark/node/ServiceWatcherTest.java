@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** With a real service: a main process and one worker. */
 @Timeout(120)
+@org.junit.jupiter.api.Tag("ci")
 class ServiceWatcherTest {
     private static final Tag WEB = new Tag("web");
     private static final NodeEvent EXITED = new NodeEvent.ProcessExited(WEB);

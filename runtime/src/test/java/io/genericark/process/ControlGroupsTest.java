@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Needs the right to create control groups; run it as root. */
+@Tag("ci")
 class ControlGroupsTest {
 
     private final Mark node = new Mark("ARK_GUARD", "test/" + UUID.randomUUID());

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Environments that cannot be read: because a file system never answers, or because the user may not. */
+@Tag("ci")
 class MarkScanTest {
 
     private final Mark mark = new Mark("ARK_TEST", "here");

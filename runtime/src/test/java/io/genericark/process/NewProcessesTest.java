@@ -1,13 +1,15 @@
 package io.genericark.process;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class NewProcessesTest {
     private static final List<Long> PIDS = List.of(300L, 301L, 900L, 901L, 32_767L);
 
@@ -24,7 +26,9 @@ class NewProcessesTest {
 
     @Test
     void includeAChildThatIsStartedLaterButNoEarlierOne() throws Exception {
-        assumeTrue(Files.isReadable(Path.of("/proc/sys/kernel/ns_last_pid")), "the kernel tells its last process id");
+        require(
+                Files.isReadable(Path.of("/proc/sys/kernel/ns_last_pid")),
+                "the kernel does not tell its last process id");
         long earlier = pidOfAChild();
         NewProcesses since = NewProcesses.fromNow();
         long later = pidOfAChild();

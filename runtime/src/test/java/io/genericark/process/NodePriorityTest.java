@@ -1,7 +1,8 @@
 package io.genericark.process;
 
+import static io.genericark.testing.Prerequisites.require;
+import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class NodePriorityTest {
     private static final Path AUTOGROUP = Path.of("/proc/self/autogroup");
 
@@ -19,7 +22,7 @@ class NodePriorityTest {
 
     @BeforeEach
     void requireRoot() throws IOException {
-        assumeTrue("root".equals(System.getProperty("user.name")), "raising a priority takes root");
+        requireRoot();
         ordinary = ProcessStat.of(Path.of("/proc/self")).nice();
     }
 
@@ -37,7 +40,7 @@ class NodePriorityTest {
 
     @Test
     void aSessionOfItsOwnIsRaisedTooAndChildrenLeaveIt() throws Exception {
-        assumeTrue(Files.exists(AUTOGROUP), "the kernel has autogroups");
+        require(Files.exists(AUTOGROUP), "the kernel has no autogroups");
         assertThat(node("setsid")).contains("session -15", "child " + ordinary, "session of a child 0");
     }
 

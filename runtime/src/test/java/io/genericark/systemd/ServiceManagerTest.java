@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class ServiceManagerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"@ark-test-", "/notify"})
+    @Tag("ci")
     void aRealSocketGetsEachMessageAsOneDatagram(String kind) throws Exception {
         var address = kind.startsWith("@") ? kind + ProcessHandle.current().pid() : dir + kind;
         var listener = new ProcessBuilder("python3", "-c", LISTENER, address)
@@ -70,6 +72,7 @@ class ServiceManagerTest {
     }
 
     @Test
+    @Tag("ci")
     void programsThatTheNodeStartsCannotSpeakForIt() throws Exception {
         var java = Path.of(String.valueOf(System.getProperty("java.home")), "bin", "java");
         var ours = new ProcessBuilder(List.of(

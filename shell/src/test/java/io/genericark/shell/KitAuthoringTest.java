@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An author's day without a node: {@code kit new}, {@code lint}, {@code test} and {@code docs} on files. */
+@Tag("ci")
 class KitAuthoringTest {
     @TempDir
     private Path dir;

@@ -1,7 +1,7 @@
 package io.genericark.shell;
 
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.shell.interactive.LoginShellCompleter;
 import io.genericark.shell.session.Console;
@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts of {@code ark completion} in the real shells, on a pseudo-terminal. */
+@Tag("ci")
 class LoginShellsTest {
     @TempDir
     private Path dir;
@@ -59,9 +61,7 @@ class LoginShellsTest {
     })
     void tabCompletesNamesWordsInSeveralPartsAndFiles(String shell, String withoutProfile, String load)
             throws IOException, InterruptedException {
-        assumeTrue(
-                Files.exists(Path.of("/usr/bin", shell)) || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")),
-                shell + " is not installed");
+        requireProgram(shell, shell);
         Files.writeString(dir.resolve("definition.ark"), "");
 
         type(

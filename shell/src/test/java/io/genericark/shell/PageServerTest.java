@@ -33,6 +33,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Who may use the page, and what it is told. {@code PageIT} has the browser. */
+@Tag("ci")
 class PageServerTest extends WithWebService {
     private final SteppedTime time = new SteppedTime();
     private final List<URI> links = new CopyOnWriteArrayList<>();

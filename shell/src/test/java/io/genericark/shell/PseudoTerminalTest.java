@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jline.builtins.ScreenTerminal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The interactive shell as a process on a pseudo-terminal, judged by what a terminal emulator shows. */
+@Tag("ci")
 class PseudoTerminalTest extends WithWebService {
     private static final int ROWS = 60;
     private static final String PROMPT = "ark(demo@node-b)>";

@@ -21,6 +21,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@org.junit.jupiter.api.Tag("ci")
 class SupportBundleTest {
     /** One for each place where a user may put a secret. */
     private static final List<String> SECRETS = List.of(

@@ -6,6 +6,7 @@ import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -32,11 +33,9 @@ class AdaptedFailuresIT {
 
     @BeforeAll
     static void requireAgents() {
-        var isThere = Files.exists(AGENTS.resolve("Filesystem")) && "root".equals(System.getProperty("user.name"));
-        if ("1".equals(System.getenv("ARK_REQUIRE_SERVICES"))) {
-            assertThat(isThere).as("resource-agents and root's rights").isTrue();
-        }
-        assumeTrue(isThere, "resource-agents or root's rights are missing");
+        Debian.need(AGENTS.resolve("Filesystem"), "resource-agents");
+        requireProgram("modprobe", "kmod");
+        requireProgram("fuser", "psmisc");
     }
 
     @Test

@@ -6,13 +6,11 @@ import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.awaitLine;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Phase;
 import io.genericark.core.Tag;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +32,7 @@ class AdaptersIT {
 
     @BeforeAll
     static void requireAgent() {
-        var isThere = Files.exists(Path.of(Adapted.AGENT)) && "root".equals(System.getProperty("user.name"));
-        if ("1".equals(System.getenv("ARK_REQUIRE_SERVICES"))) {
-            assertThat(isThere).as("resource-agents and root's rights").isTrue();
-        }
-        assumeTrue(isThere, "resource-agents or root's rights are missing");
+        Debian.need(Path.of(Adapted.AGENT), "resource-agents");
     }
 
     @Test

@@ -5,8 +5,8 @@ import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.eventually;
+import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.core.Command;
 import io.genericark.core.Resource;
@@ -65,7 +65,7 @@ class AdministratorsIT {
 
     @Test
     void groupsDecideWhoMayChangeThingsAndNobodyReadsAPassword(@TempDir Path root) throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root can be somebody else");
+        requireRoot();
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
         var scripts = root.resolve("kits");
         executable(scripts.resolve("vault/restore"), RESTORE.replace("@ROOT@", root.toString()));

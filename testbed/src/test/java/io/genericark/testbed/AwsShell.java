@@ -2,22 +2,14 @@ package io.genericark.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Runs commands of the {@code aws} program in bash, against one simulated AWS and nothing else. */
 record AwsShell(URI endpoint, Path directory) {
-
-    static boolean isInstalled() {
-        return Stream.of(Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, "aws")));
-    }
 
     /** Fails at the first command that does. */
     void run(String script, Map<String, String> variables) throws IOException, InterruptedException {

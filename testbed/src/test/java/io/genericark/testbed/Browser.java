@@ -1,8 +1,8 @@
 package io.genericark.testbed;
 
+import static io.genericark.testing.Prerequisites.requireFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.demo.cluster.Waiting;
 import java.io.File;
@@ -54,9 +54,7 @@ final class Browser implements AutoCloseable {
     }
 
     static void assumeInstalled() {
-        assumeTrue(
-                DRIVER.canExecute() || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")),
-                "needs the packages chromium and chromium-driver");
+        requireFile(DRIVER.toPath(), "chromium chromium-driver");
     }
 
     void open(URI link) {

@@ -30,6 +30,7 @@ class ConsensusPortIT {
     private static final String DIFFERENT = "its cluster keys differ from those of ";
 
     @Test
+    @Tag("safety")
     void onlyWhoeverHasAClusterKeyIsAnswered(TestCluster cluster) throws Exception {
         var key = keysOf(cluster.nodes().getFirst()).getFirst();
         var nodes = ClusterKeys.of(key);

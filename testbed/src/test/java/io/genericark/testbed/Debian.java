@@ -1,6 +1,7 @@
 package io.genericark.testbed;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.genericark.testing.Prerequisites.requireFile;
+import static io.genericark.testing.Prerequisites.requireRoot;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Programs of Debian's packages. A test of one that is not installed is skipped, unless {@code ARK_REQUIRE_SERVICES} is 1.
+ * Programs of Debian's packages. A test of one that is not installed is skipped.
  * Stateless.
  */
 final class Debian {
@@ -18,11 +19,10 @@ final class Debian {
     /** What a program said, and whether it ended with 0. */
     record Said(boolean ok, String text) {}
 
-    static void need(Path program, String debianPackage) throws IOException {
-        var required = "1".equals(System.getenv("ARK_REQUIRE_SERVICES"));
-        assumeTrue(required || Files.exists(program), program + " is missing; apt-get install " + debianPackage);
-        var root = ((Number) Files.getAttribute(Path.of("/proc/self"), "unix:uid")).intValue() == 0;
-        assumeTrue(required || root, "only root starts services as other users");
+    /** A service that the test starts as another user. */
+    static void need(Path program, String debianPackage) {
+        requireFile(program, debianPackage);
+        requireRoot();
     }
 
     /** Runs a program to its end, or for so many seconds; what was still running then has not ended well. */

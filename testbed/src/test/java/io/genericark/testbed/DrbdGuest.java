@@ -1,7 +1,7 @@
 package io.genericark.testbed;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -82,7 +82,7 @@ final class DrbdGuest implements AutoCloseable {
         if (line == null) {
             var why = Files.readString(errors).strip();
             var impossible = qemu.onExit().join().exitValue() == CANNOT_BE_MADE;
-            assumeTrue(!impossible || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), why);
+            require(!impossible, why);
             throw new IOException("the guest has ended during: " + commands + "\n" + why);
         }
         return line.strip();

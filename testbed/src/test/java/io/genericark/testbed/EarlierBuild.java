@@ -1,6 +1,7 @@
 package io.genericark.testbed;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.genericark.testing.Prerequisites.require;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The agent of an earlier commit, compiled from the history of this checkout with the libraries of the present distribution. A test that
- * needs it is skipped where the history is missing, unless {@code ARK_REQUIRE_SERVICES} is 1. Stateless.
+ * needs it is skipped where the history is missing. Stateless.
  */
 final class EarlierBuild {
     private static final List<String> MODULES = List.of("core", "plugin-api", "runtime");
@@ -25,10 +26,9 @@ final class EarlierBuild {
     /** The class path of its agent; all new files are in this directory. */
     static String classPath(String commit, Path directory) throws IOException, InterruptedException {
         var root = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
+        assumeFalse(Files.exists(root.resolve(".git/shallow")), "this is a shallow clone; git fetch --unshallow");
         var history = Debian.run(60, List.of("git", "-C", root.toString(), "cat-file", "-e", commit + "^{commit}"));
-        assumeTrue(
-                history.ok() || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")),
-                "this checkout has no commit " + commit + "; git fetch --unshallow");
+        require(history.ok(), "this checkout has no commit " + commit);
         var archive = directory.resolve("earlier.tar");
         var git = new ArrayList<>(List.of("git", "-C", root.toString(), "archive", "-o", archive.toString(), commit));
         MODULES.forEach(module -> git.add(module + "/src/main"));

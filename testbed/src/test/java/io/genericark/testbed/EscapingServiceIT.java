@@ -1,8 +1,8 @@
 package io.genericark.testbed;
 
 import static io.genericark.testbed.TestCluster.eventually;
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.core.Command;
 import io.genericark.core.NodeId;
@@ -74,7 +74,7 @@ class EscapingServiceIT {
         Debian.need(Path.of("/usr/sbin/nginx"), "nginx");
         Debian.need(Path.of("/usr/sbin/ip"), "iproute2");
         Debian.need(Path.of("/usr/bin/sudo"), "sudo");
-        assumeTrue(EscapingService.missing().isEmpty(), EscapingService.missing());
+        require(EscapingService.missing().isEmpty(), EscapingService.missing());
         Files.setPosixFilePermissions(
                 root, PosixFilePermissions.fromString("rwx--x--x")); // the service has other users
         cluster = new ScriptCluster(root, "ark.scripts-dir = scripts\n");

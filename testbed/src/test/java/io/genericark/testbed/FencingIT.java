@@ -30,6 +30,7 @@ class FencingIT {
 
     /** Without fencing, what the owner has started would run on next to its successor. */
     @Test
+    @Tag("safety")
     void afterEverythingThatCouldReleaseItHasDiedTheSuccessorWaitsUntilTheMachineIsOff(
             TestCluster cluster, @TempDir Path power) throws Exception {
         for (var node : cluster.nodes()) {

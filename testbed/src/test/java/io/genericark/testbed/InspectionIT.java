@@ -3,8 +3,8 @@ package io.genericark.testbed;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.eventually;
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class InspectionIT {
 
     @Test
     void thePolicyInTheJarOfAnAwsKitIsPrintedAsJsonAndForTerraform(TestCluster cluster) {
-        assumeTrue(TestNode.distribution().isPresent(), "there is no distribution; mvn package makes it");
+        require(TestNode.distribution().isPresent(), "there is no distribution; mvn package makes it");
         var node = cluster.node(A);
         var jars = TestNode.distribution().orElseThrow().resolve("plugins").toString();
         var json = node.ark("kit", "iam", "ec2-routetable", "--plugins", jars);

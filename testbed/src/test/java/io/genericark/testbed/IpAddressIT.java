@@ -1,7 +1,7 @@
 package io.genericark.testbed;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class IpAddressIT {
     static void makeNetwork() throws Exception {
         Debian.need(IP, "iproute2");
         Debian.need(Path.of("/usr/bin/arping"), "iputils-arping");
-        assumeTrue(TestNode.distribution().isPresent(), "there is no distribution; mvn package makes it");
+        require(TestNode.distribution().isPresent(), "there is no distribution; mvn package makes it");
         ip("netns", "add", NAMESPACE);
         hasNetwork = true;
         ip("-n", NAMESPACE, "link", "add", "left", "type", "veth", "peer", "name", "right");

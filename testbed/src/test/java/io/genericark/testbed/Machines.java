@@ -1,7 +1,7 @@
 package io.genericark.testbed;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class Machines implements AutoCloseable {
     }
 
     /**
-     * Makes machines that are still off. The test is skipped where that is impossible, unless {@code ARK_REQUIRE_SERVICES} is 1.
+     * Makes machines that are still off. The test is skipped where that is impossible.
      *
      * @param words options of systemd-nspawn, and each machine as {@code NAME=ADDRESS}
      */
@@ -49,7 +49,7 @@ final class Machines implements AutoCloseable {
             var why = Files.readString(errors).strip();
             machines.close();
             var impossible = machines.boot.exitValue() == CANNOT_BE_MADE;
-            assumeTrue(!impossible || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), why);
+            require(!impossible, why);
             throw new IOException(why);
         }
         return machines;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service exceeds {@code MemoryMax}. Containers do not enforce that, so node-a runs in QEMU, which is slow: hence the long lease. */
+@Tag("long")
 @Tag("packages")
 class MemoryLimitIT {
     /** The page as a unit. At SIGUSR1 it takes all memory that it gets. */

@@ -1,7 +1,7 @@
 package io.genericark.testbed;
 
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.world.AwsWorld;
@@ -46,7 +46,7 @@ class NetworkCommandsIT {
 
     @BeforeEach
     void needsTheProgram() {
-        assumeTrue(AwsShell.isInstalled(), "skipped: no 'aws' on PATH; install the AWS CLI to run this test");
+        requireProgram("aws", "awscli");
     }
 
     @Test

@@ -4,8 +4,8 @@ import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.eventually;
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.core.Command;
 import io.genericark.core.LocalRecovery;
@@ -165,7 +165,7 @@ class NlbHealthIT {
 
     private static Path kitJar() throws IOException {
         var dist = TestNode.distribution();
-        assumeTrue(dist.isPresent(), "there is no distribution; mvn package makes it");
+        require(dist.isPresent(), "there is no distribution; mvn package makes it");
         try (var plugins = Files.newDirectoryStream(dist.orElseThrow().resolve("plugins"), "nlb-health-*.jar")) {
             return plugins.iterator().next();
         }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The end-to-end tests rely on this watcher's silence, so it must speak up when there is a reason. */
+@Tag("ci")
 class OwnersTest {
     private static final String TAG = "watched-" + ProcessHandle.current().pid();
 

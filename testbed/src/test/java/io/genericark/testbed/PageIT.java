@@ -36,6 +36,7 @@ class PageIT {
     private final Path root = Path.of(Objects.requireNonNull(System.getProperty("ark.root")));
 
     @Test
+    @Tag("safety")
     void anOperatorWatchesAndMovesAService() throws Exception {
         Browser.assumeInstalled();
         var installation = new Installation(root, TestNode.distribution().orElseThrow());

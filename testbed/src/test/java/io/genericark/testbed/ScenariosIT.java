@@ -30,12 +30,14 @@ class ScenariosIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"route-table", "elastic-ip", "route53", "nlb"})
+    @Tag("safety")
     void theCommandsOfThePageLeadClientsToTheOwnerAfterASwitchoverAndAfterItsDeath(String name) throws IOException {
         assertPasses(name, name + ".md");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"cross-region", "region-down", "owner-dies-midway"})
+    @Tag("safety")
     void theCommandsOfThePageLeadClientsInAThirdRegionToTheOwnerWhateverFailsOnTheWay(String name) throws IOException {
         assertPasses(name, "cross-region.md");
     }

@@ -1,6 +1,6 @@
 package io.genericark.testbed;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static io.genericark.testing.Prerequisites.require;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,9 +28,7 @@ final class SmallDisk implements AutoCloseable {
         if (mounted != 0) {
             run("rm", "-rf", disk.beside.toString());
         }
-        assumeThat(mounted)
-                .as("mounting a small tmpfs takes root; the disk-full test is skipped without")
-                .isZero();
+        require(mounted == 0, "mounting a small tmpfs takes root");
         run("cp", "-a", disk.beside + "/.", directory + "/");
         return disk;
     }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both {@code tar.gz}, unpacked by an ordinary user on a machine without the sources. */
+@Tag("long")
 @Tag("packages")
 class TarballsIT {
     private static final String MACHINE = "trial";

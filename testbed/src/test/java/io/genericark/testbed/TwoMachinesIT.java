@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/start/install.md for two machines and a store, as written. */
+@Tag("long")
 @Tag("packages")
 class TwoMachinesIT {
     private static final String SECOND_PAGE_AND_UNIT = """

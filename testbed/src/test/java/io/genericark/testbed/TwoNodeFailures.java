@@ -153,6 +153,7 @@ abstract class TwoNodeFailures {
     }
 
     @Test
+    @Tag("safety")
     void theOtherNodeTakesOverWhenTheOwnerDies() throws Exception {
         a().powerOff();
         cluster.awaitInService(B);

@@ -73,6 +73,7 @@ class TwoNodesOnS3IT extends TwoNodeFailures {
     }
 
     @Test
+    @Tag("safety")
     void theOwnerGoesOnWhenTheNodesDoNotReachEachOther() throws Exception {
         var run = run();
         network().cutOff(A);

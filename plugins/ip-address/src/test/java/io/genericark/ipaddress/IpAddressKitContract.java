@@ -19,9 +19,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the kit does with a network, whatever the family of the address. */
+@Tag("ci")
 abstract class IpAddressKitContract extends RecoveryKitContract {
 
     private static final Duration LONG = Duration.ofMinutes(1);

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the kit does with its programs, with the node's own address, and before it is needed. */
+@Tag("ci")
 class IpAddressKitTest {
 
     private static final String VIP = "10.91.0.7";

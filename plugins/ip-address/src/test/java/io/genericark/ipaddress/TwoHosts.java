@@ -1,6 +1,6 @@
 package io.genericark.ipaddress;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.genericark.testing.Prerequisites.require;
 
 import io.genericark.api.LetGoStep;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Two hosts on one wire, as network namespaces: the node and another one, each with an {@code eth0}; the
  * other one takes any address without asking. Gone when closed. A test
- * that cannot have them is skipped by {@link #need}, unless {@code ARK_REQUIRE_SERVICES} is 1.
+ * that cannot have them is skipped by {@link #need}.
  */
 final class TwoHosts implements AutoCloseable {
 
@@ -26,7 +26,7 @@ final class TwoHosts implements AutoCloseable {
     /** To be called once before all tests of a class. */
     static void need() {
         String missing = new TwoHosts().missing();
-        assumeTrue(missing.isEmpty() || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), missing);
+        require(missing.isEmpty(), missing);
     }
 
     static TwoHosts make() {

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a process of its own shows: the bounds of the JDK's server, which hold for a whole process, and the end of one. */
+@Tag("ci")
 class HostProcessTest {
 
     private static final int SLOW = 100;

@@ -1,8 +1,9 @@
 package io.genericark.nlbhealth;
 
+import static io.genericark.testing.Prerequisites.require;
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.FreePort;
@@ -30,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +115,7 @@ class PortTest {
 
     @Test
     @DisplayName("HTTPS probes are answered with the certificate of the PEM files")
+    @Tag("ci")
     void https() throws Exception {
         Certificates own = Certificates.make(directory, "own");
         Certificates other = Certificates.make(directory, "other");
@@ -212,8 +215,9 @@ class PortTest {
 
     @Test
     @DisplayName("ss names the holder of a port")
+    @Tag("ci")
     void holder() throws Exception {
-        assumeTrue(isInstalled("ss"), "iproute2 is not installed");
+        requireProgram("ss", "iproute2");
         try (ServerSocket own = new ServerSocket()) {
             own.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             assertThat(PortHolder.of(own.getLocalPort()).orElse("nobody"))
@@ -244,7 +248,7 @@ class PortTest {
         kit.recover(resource());
         Client.connect(other, port).close();
         InetAddress six = InetAddress.ofLiteral("::1");
-        assumeTrue(PortBinding.isHere(six), "this machine has no IPv6");
+        require(PortBinding.isHere(six), "this machine has no IPv6");
         Client.connect(six, port).close();
     }
 
@@ -308,10 +312,5 @@ class PortTest {
         } catch (IOException e) {
             throw new AssertionError(e);
         }
-    }
-
-    private static boolean isInstalled(String program) {
-        return List.of(System.getenv().getOrDefault("PATH", "").split(":", -1)).stream()
-                .anyMatch(path -> Files.isExecutable(Path.of(path, program)));
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses real kit-hosts: the samples keep every promise, and a kit that breaks one gets a report that names it. */
+@Tag("ci")
 class ConformanceTest {
 
     @TempDir

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kit of docs/start/quickstart.md, made by the commands on that page. */
+@Tag("ci")
 class QuickstartKitTest {
     private static final Path PAGE =
             Path.of(String.valueOf(System.getProperty("ark.root", ".."))).resolve("docs/start/quickstart.md");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What `ark kit new` writes works as it is: lint finds nothing, and it keeps every promise in a real kit-host. */
+@Tag("ci")
 class KitTemplateTest {
 
     private static final ApiRepository REPOSITORY = new ApiRepository(Path.of("/opt/ark & more/maven"));

@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.ContractContext;
@@ -14,10 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's Filesystem, with a file system in memory. */
+@Tag("ci")
 class FilesystemTest extends RecoveryKitContract {
 
     private Machine machine;
@@ -25,9 +28,9 @@ class FilesystemTest extends RecoveryKitContract {
 
     @BeforeAll
     static void requireAgent() {
-        Installed.agents("Filesystem");
-        Installed.require("/usr/sbin/modprobe", "/sbin/modprobe"); // the agent refuses to run without these two
-        Installed.require("/usr/bin/fuser", "/bin/fuser");
+        Machine.requireAgent("Filesystem");
+        requireProgram("modprobe", "kmod"); // the agent refuses to run without these two
+        requireProgram("fuser", "psmisc");
     }
 
     @BeforeEach

@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.ContractContext;
@@ -12,10 +13,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's IPaddr2, in a network namespace of the test's own. */
+@Tag("ci")
 class IPaddr2Test extends RecoveryKitContract {
 
     private static final String VIP = "10.91.0.7";
@@ -28,8 +31,8 @@ class IPaddr2Test extends RecoveryKitContract {
 
     @BeforeAll
     static void makeNetwork() throws Exception {
-        Installed.agents("IPaddr2");
-        Installed.require("/usr/sbin/ip", "/sbin/ip");
+        Machine.requireAgent("IPaddr2");
+        requireProgram("ip", "iproute2");
         Machine.run("ip", "netns", "add", NAMESPACE);
         hasNetwork = true;
         inside("ip link add left type veth peer name right && ip link set left up && ip link set right up"

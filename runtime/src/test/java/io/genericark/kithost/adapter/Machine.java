@@ -1,5 +1,7 @@
 package io.genericark.kithost.adapter;
 
+import static io.genericark.testing.Prerequisites.requireFile;
+import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -119,5 +121,11 @@ record Machine(Path directory) {
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s said %s", List.of(argv), said).isZero();
         return said;
+    }
+
+    /** An agent of Debian's package resource-agents, which the test runs as root. */
+    static void requireAgent(String name) {
+        requireFile(Path.of("/usr/lib/ocf/resource.d/heartbeat", name), "resource-agents");
+        requireRoot();
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import static io.genericark.testing.Prerequisites.requireFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,10 +21,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's agent for nginx, with a server that serves one word. */
+@Tag("ci")
 class NginxTest {
 
     private static final String CONFIGURATION = """
@@ -51,8 +54,8 @@ class NginxTest {
 
     @BeforeAll
     static void requireAgent() {
-        Installed.agents("nginx");
-        Installed.require("/usr/sbin/nginx");
+        Machine.requireAgent("nginx");
+        requireFile(Path.of("/usr/sbin/nginx"), "nginx-light");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import static io.genericark.testing.Prerequisites.requireFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's agent for PostgreSQL, with a cluster of the test's own. */
+@Tag("ci")
 class PgsqlTest {
 
     private static final String BIN = "/usr/lib/postgresql/15/bin/";
@@ -33,8 +35,8 @@ class PgsqlTest {
 
     @BeforeAll
     static void requireAgent() {
-        Installed.agents("pgsql");
-        Installed.require(BIN + "initdb");
+        Machine.requireAgent("pgsql");
+        requireFile(Path.of(BIN, "initdb"), "postgresql-15");
     }
 
     @Test

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A unit as a kit, with a stand-in for systemd that runs real processes. {@link RealSystemdTest} repeats all of it with systemd. */
+@Tag("ci")
 class SystemdKitTest extends RecoveryKitContract {
 
     Machine machine;

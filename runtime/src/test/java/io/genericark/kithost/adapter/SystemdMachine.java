@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -40,7 +41,7 @@ final class SystemdMachine implements AutoCloseable {
             String why = Files.readString(errors).strip();
             machine.close();
             assertThat(machine.boot.exitValue()).as(why).isEqualTo(CANNOT_BE_MADE);
-            Installed.need("a machine with systemd", false, why);
+            require(false, why);
         }
         machine.commands.write("on " + NAME + "\n");
         machine.commands.flush();

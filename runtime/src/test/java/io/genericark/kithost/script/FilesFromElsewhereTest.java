@@ -15,10 +15,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Script kits as they arrive from Windows, from old servers and from other shells: each is used as it was meant, or refused alone. */
+@Tag("ci")
 class FilesFromElsewhereTest {
     private static final Charset SHIFT_JIS = Charset.forName("windows-31j");
     private static final String JAVASCRIPT = """

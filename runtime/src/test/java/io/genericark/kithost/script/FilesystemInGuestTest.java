@@ -1,7 +1,7 @@
 package io.genericark.kithost.script;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ class FilesystemInGuestTest {
                 .redirectErrorStream(true)
                 .start();
         String said = new String(making.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assumeTrue(making.waitFor() != CANNOT_BE_MADE || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), said);
+        require(making.waitFor() != CANNOT_BE_MADE, said);
         assertThat(making.exitValue()).as(said).isZero();
         return said.lines().toList().getLast();
     }

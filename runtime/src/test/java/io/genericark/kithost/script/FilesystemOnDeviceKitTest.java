@@ -1,7 +1,7 @@
 package io.genericark.kithost.script;
 
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.api.Health;
 import io.genericark.kithost.script.KitFiles.Ending;
@@ -33,7 +33,7 @@ class FilesystemOnDeviceKitTest extends SampleKitContract {
     @Override
     Map<String, String> parameters(Path directory, int port) throws Exception {
         Services.needRoot();
-        assumeTrue(Files.exists(Path.of("/dev/loop-control")), "this machine has no loop devices");
+        require(Files.exists(Path.of("/dev/loop-control")), "this machine has no loop devices");
         String image = directory.resolve("image").toString();
         Services.run("root", List.of("truncate", "--size=320M", image)); // sparse; xfs needs 300 MB
         Services.run("root", List.of("mkfs.ext4", "-q", image, "8M"));

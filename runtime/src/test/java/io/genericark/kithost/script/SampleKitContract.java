@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The contract for a kit of the scripts directory, and what {@code ark kit test} finds; broken by killing its processes. Each test has a
  * directory and a port.
  */
+@Tag("ci")
 abstract class SampleKitContract extends RecoveryKitContract {
 
     private static final Map<Python, ScriptKits> SCRIPT_KITS = new HashMap<>();

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A scripts directory that changes, looked at without a kit-host. */
+@Tag("ci")
 class ScriptKitsTest {
     private static final String KIT = "export const restore = () => {}, remove = () => {};\n";
 

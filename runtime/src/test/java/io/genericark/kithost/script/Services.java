@@ -1,7 +1,8 @@
 package io.genericark.kithost.script;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static io.genericark.testing.Prerequisites.require;
+import static io.genericark.testing.Prerequisites.requireFile;
+import static io.genericark.testing.Prerequisites.requireRoot;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,8 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The real programs from Debian's packages. A test of a service that is not installed is skipped, unless
- * {@code ARK_REQUIRE_SERVICES} is 1. Stateless.
+ * The real programs from Debian's packages. A test of a service that is not installed is skipped. Stateless.
  */
 final class Services {
 
@@ -25,21 +25,17 @@ final class Services {
     private Services() {}
 
     static void need(Path program, String debianPackage) {
-        assumeTrue(
-                Files.exists(program) || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")),
-                program + " is missing; apt-get install " + debianPackage);
+        requireFile(program, debianPackage);
     }
 
     /** For a service of this machine that the test would disturb. */
     static void needNo(Path socket, String why) {
-        assumeTrue(!Files.exists(socket) || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), why);
-        assertThat(socket).as(why).doesNotExist();
+        require(!Files.exists(socket), why);
     }
 
     /** These kits mount, and start programs as another user. */
-    static void needRoot() throws IOException {
-        boolean root = ((Number) Files.getAttribute(Path.of("/proc/self"), "unix:uid")).intValue() == 0;
-        assumeTrue(root || "1".equals(System.getenv("ARK_REQUIRE_SERVICES")), "only root can do this");
+    static void needRoot() {
+        requireRoot();
     }
 
     /** Runs a program to its end, as a user, and gives its output; an exception with that when it fails. */

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.atomic.AtomicLong;
 import org.graalvm.polyglot.Context;
 import org.graalvm.polyglot.proxy.ProxyExecutable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ctx.waitUntil}, by a clock on which only its pauses take time. */
+@Tag("ci")
 class WaitUntilTest {
     private final AtomicLong left = new AtomicLong(1_500);
 

@@ -14,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class DirectoryObjectTest extends SharedObjectContract {
     }
 
     @Test
+    @Tag("ci")
     void nobodyWaitsForAFileSystemThatHangs() throws Exception {
         Path file = directory.resolve("store.1");
         assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())

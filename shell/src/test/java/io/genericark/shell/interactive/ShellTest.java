@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@org.junit.jupiter.api.Tag("ci")
 class ShellTest {
     private static final Tag WEB = new Tag("web");
     private static final String PROMPT = "ark(demo@node-b)> ";

@@ -14,6 +14,7 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the threads of a node share in memory behaves, in every interleaving that is tried, as if its calls came one after another. Lincheck
  * draws the calls from a fixed seed, and needs the classes below to be public.
  */
+@Tag("long")
 public class InterleavingsTest {
     private static void check(Class<?> operations) {
         new ModelCheckingOptions()

@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  * that takes long to find has to be recorded.
  * {@code -Dark.safeguard=NAME,...} runs these only.
  */
+@Tag("ci")
 class MutationTest {
     /** Each takes a fifth of a second, in every build. */
     private static final int SEARCHED_QUIETLY = 100;

@@ -13,34 +13,46 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Every promise holds in every run. {@code -Dark.seeds=N} runs N seeds, and a quarter as many clusters of two nodes with a store; or N
  * seeds that start with {@code ark.firstSeed}. It uses {@code ark.threads} threads (0: one for each core), and continues after failures. {@code -Dark.seed=N} replays one seed
- * and prints its trace.
+ * and prints its trace. Level 1 of the tests runs the first 200 seeds, level 2 the others.
  */
-@ExtendWith(IdlePriority.class)
 class SimulationTest {
     private static final int BLOCK = 100;
+    private static final int FIRST_BLOCKS = 2;
     private static final SeedCount COUNT = new SeedCount();
     // worlds share nothing, so they can run in parallel
     private static final ExecutorService WORKERS = Executors.newFixedThreadPool(
             threads(), Thread.ofPlatform().name("worlds-", 0).daemon().factory());
 
     @TestFactory
-    Stream<DynamicTest> everyPromiseHoldsInEveryRun() {
+    Stream<DynamicTest> everyPromiseHoldsForTheFirstSeeds() {
         var one = Long.getLong("ark.seed");
-        if (one != null) {
-            return Stream.of(DynamicTest.dynamicTest("-Dark.seed=" + one, () -> replay(one)));
-        }
+        return one != null
+                ? Stream.of(DynamicTest.dynamicTest("-Dark.seed=" + one, () -> replay(one)))
+                : begin(allBlocks().limit(FIRST_BLOCKS));
+    }
+
+    @TestFactory
+    @Tag("ci")
+    @ExtendWith(IdlePriority.class)
+    Stream<DynamicTest> everyPromiseHoldsForTheOtherSeeds() {
+        return Long.getLong("ark.seed") != null
+                ? Stream.empty()
+                : begin(allBlocks().skip(FIRST_BLOCKS));
+    }
+
+    private static Stream<Block> allBlocks() {
         var first = Long.getLong("ark.firstSeed");
         var seeds = Long.getLong("ark.seeds", 2_000);
-        var blocks = first != null
+        return first != null
                 ? blocks(first, seeds)
                 : Stream.concat(blocks(0, seeds), blocks(StorePlan.FIRST_SEED, seeds / 4));
-        return blocks.map(SimulationTest::begin).toList().stream();
     }
 
     private static Stream<Block> blocks(long first, long seeds) {
@@ -61,6 +73,11 @@ class SimulationTest {
                     .filter(f -> !f.isEmpty())
                     .toList();
         }
+    }
+
+    /** Queues all blocks before the first is awaited. */
+    private static Stream<DynamicTest> begin(Stream<Block> blocks) {
+        return blocks.map(SimulationTest::begin).toList().stream();
     }
 
     private static DynamicTest begin(Block block) {

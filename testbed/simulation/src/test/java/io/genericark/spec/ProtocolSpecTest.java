@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * killed.
  */
 @ExtendWith(IdlePriority.class)
+@Tag("ci")
 class ProtocolSpecTest {
     private static final Path SPEC = Path.of(property("ark.root"), "docs", "internals", "spec");
     private static final Pattern STATES = Pattern.compile("(\\d+) distinct states found");

@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ class InstallationTest {
     private static final Path PROJECT = Path.of(String.valueOf(System.getProperty("ark.root")));
 
     @Test
+    @Tag("ci")
     void theNodeCommandHasTheArgumentsOfTheLauncher(@TempDir Path home) throws Exception {
         var program = withJars(home, "auth-2", "bcprov-jdk18on-1", "core-1", "js-language-25", "json-25");
         var command = program.nodeCommand(Path.of("ark.conf"));
@@ -33,6 +35,7 @@ class InstallationTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"core-1 auth-2", "shell-1 xz-25 bcpkix-jdk18on-1 icu4j-25 js-25 python-25 regex-25 truffle-25"})
+    @Tag("ci")
     void theShellHasAllJarsInTheOrderOfItsArchive(String inOrder, @TempDir Path home) throws Exception {
         var names = inOrder.split(" ", -1);
 

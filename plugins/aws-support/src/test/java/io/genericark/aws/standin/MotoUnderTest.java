@@ -1,8 +1,7 @@
 package io.genericark.aws.standin;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.genericark.testing.Prerequisites.require;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.genericark.api.FreePort;
@@ -22,8 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The stand-in of {@code testbed/moto} as a child process; started once, emptied for each test. Where it cannot run, tests are skipped
- * with a message, or fail when {@code ARK_REQUIRE_MOTO} is set.
+ * The stand-in of {@code testbed/moto} as a child process; started once, emptied for each test. Where it cannot run, tests are skipped.
  */
 public final class MotoUnderTest implements AwsUnderTest {
 
@@ -52,11 +50,7 @@ public final class MotoUnderTest implements AwsUnderTest {
     public static MotoUnderTest start(Class<?> tests) throws IOException {
         Path directory = directory();
         Optional<String> obstacle = obstacle();
-        if (setting("ARK_REQUIRE_MOTO").isPresent()) {
-            assertThat(obstacle).isEmpty();
-        }
-        obstacle.ifPresent(why -> System.err.println(tests.getSimpleName() + " is skipped: " + why));
-        assumeTrue(obstacle.isEmpty(), () -> "not run on moto: " + obstacle.orElse(""));
+        require(obstacle.isEmpty(), tests.getSimpleName() + " cannot run on moto: " + obstacle.orElse(""));
         int port = FreePort.next();
         Process process = new ProcessBuilder("python3", script(directory).toString(), "-p", String.valueOf(port))
                 .redirectErrorStream(true)
@@ -188,10 +182,6 @@ public final class MotoUnderTest implements AwsUnderTest {
     private static Path directory() {
         Path root = Path.of(Optional.ofNullable(System.getProperty("ark.root")).orElse("../.."));
         return root.resolve("testbed/moto");
-    }
-
-    private static Optional<String> setting(String name) {
-        return Optional.ofNullable(System.getProperty(name)).or(() -> Optional.ofNullable(System.getenv(name)));
     }
 
     private static Path script(Path directory) {
