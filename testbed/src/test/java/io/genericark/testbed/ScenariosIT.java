@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The scenarios that have a page below {@code docs/guides}, as {@code ark demo} runs them: on three real nodes. Those for two nodes and a
- * store, too. In {@code mvn -Pfull verify}; {@code ark demo --scenario NAME --assert} runs one of them.
+ * store, too. {@code ark demo --scenario NAME --assert} runs one of them.
  */
 @Tag("long")
 @Tag("demos")
