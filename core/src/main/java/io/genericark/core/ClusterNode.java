@@ -53,13 +53,6 @@ public record ClusterNode(
         return presence.mayAct() && incarnation == otherIncarnation;
     }
 
-    public boolean mayGetResources() {
-        return presence == MembershipState.JOINED
-                && mode == NodeMode.ONLINE
-                && role == NodeRole.VOTER
-                && UnreleasedResources.said(this).isEmpty();
-    }
-
     /** The voters whose suspicion of this incarnation stands. */
     public java.util.List<NodeId> suspectedBy() {
         return suspicions.entrySet().stream()

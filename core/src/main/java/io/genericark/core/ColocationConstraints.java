@@ -170,7 +170,7 @@ final class ColocationConstraints {
 
     /** The keys of all hierarchies that must run before this one can. */
     private static SortedSet<Tag> needed(ClusterState state, Hierarchy from) {
-        return Hierarchies.reach(
+        return DependencyGraph.reach(
                 from.key(),
                 key -> new TreeSet<>(named(state, Hierarchies.of(state, key), Colocation::onlyWith).stream()
                         .map(tag -> Hierarchies.of(state, tag).key())

@@ -1,6 +1,7 @@
 package io.genericark.core;
 
 import java.util.AbstractSet;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +51,7 @@ final class DependencyGraph extends AbstractSet<Dependency> implements SortedSet
     }
 
     private Hierarchy hierarchyAround(Tag from) {
-        var members = Hierarchies.reach(from, tag -> {
+        var members = reach(from, tag -> {
             var near = new TreeSet<>(children(tag));
             near.addAll(parents(tag));
             return near;
@@ -135,5 +137,19 @@ final class DependencyGraph extends AbstractSet<Dependency> implements SortedSet
     @Override
     public Dependency last() {
         return all.last();
+    }
+
+    /** A tag and everything that can be reached from it. */
+    static SortedSet<Tag> reach(Tag from, Function<Tag, SortedSet<Tag>> near) {
+        var found = new TreeSet<Tag>();
+        var todo = new ArrayDeque<Tag>();
+        todo.add(from);
+        while (!todo.isEmpty()) {
+            var tag = todo.remove();
+            if (found.add(tag)) {
+                todo.addAll(near.apply(tag));
+            }
+        }
+        return found;
     }
 }

@@ -179,6 +179,11 @@ public final class FailoverLimits {
             }
         }
         rejected.retainAll(tx.resources.keySet());
-        tx.policies = new PlacementPolicies(tx.policies.rules().of(tx), homes, requested, rejected, tx.countdowns);
+        tx.policies = new PlacementPolicies(
+                tx.policies.rules().among(tx.nodes.keySet(), tx.resources.keySet()),
+                homes,
+                requested,
+                rejected,
+                tx.countdowns);
     }
 }

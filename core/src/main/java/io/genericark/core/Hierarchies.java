@@ -1,11 +1,8 @@
 package io.genericark.core;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Queries on the dependency graph of a cluster. */
@@ -73,25 +70,11 @@ public final class Hierarchies {
 
     /** The resource and everything that it needs, directly or not. */
     public static SortedSet<Tag> withDescendants(ClusterState state, Tag tag) {
-        return reach(tag, t -> children(state, t));
+        return DependencyGraph.reach(tag, t -> children(state, t));
     }
 
     /** The resource and everything that needs it, directly or not. */
     public static SortedSet<Tag> withAncestors(ClusterState state, Tag tag) {
-        return reach(tag, t -> parents(state, t));
-    }
-
-    /** A tag and everything that can be reached from it. */
-    static SortedSet<Tag> reach(Tag from, Function<Tag, SortedSet<Tag>> near) {
-        var found = new TreeSet<Tag>();
-        var todo = new ArrayDeque<Tag>();
-        todo.add(from);
-        while (!todo.isEmpty()) {
-            var tag = todo.remove();
-            if (found.add(tag)) {
-                todo.addAll(near.apply(tag));
-            }
-        }
-        return found;
+        return DependencyGraph.reach(tag, t -> parents(state, t));
     }
 }

@@ -1,6 +1,7 @@
 package io.genericark.core;
 
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -68,14 +69,14 @@ public record PlacementRules(
     }
 
     /** The rules about what the cluster still has. */
-    PlacementRules of(ClusterTransaction tx) {
+    PlacementRules among(Set<NodeId> nodes, Set<Tag> resources) {
         var existing = new TreeMap<>(sites);
-        existing.keySet().retainAll(tx.nodes.keySet());
+        existing.keySet().retainAll(nodes);
         var known = new TreeMap<>(failover);
-        known.keySet().retainAll(tx.resources.keySet());
+        known.keySet().retainAll(resources);
         var together = new TreeMap<>(colocations);
-        together.keySet().retainAll(tx.resources.keySet());
-        together.replaceAll((tag, colocation) -> colocation.among(tx.resources.keySet()));
+        together.keySet().retainAll(resources);
+        together.replaceAll((tag, colocation) -> colocation.among(resources));
         together.values().removeIf(Colocation.ANY::equals);
         return new PlacementRules(existing, known, together);
     }

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * priority, so that services do not wait for it. For one thread.
  */
 public final class SenderProcess implements AlertRounds.Sending {
-    private static final String MAIN = "io.genericark.shell.alert.AlertSender";
+    /** The main class of the process, which is in a module that this one does not see. */
+    public static final String MAIN = "io.genericark.shell.alert.AlertSender";
+
     private static final long PAUSE_AFTER_FAILURE_MILLIS = 60_000;
     private static final List<String> JVM_OPTIONS = List.of(
             "--enable-native-access=ALL-UNNAMED",

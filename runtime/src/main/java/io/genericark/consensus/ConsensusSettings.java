@@ -142,23 +142,6 @@ public record ConsensusSettings(
                 addresses);
     }
 
-    /** Settings for peers in one region: election timeout 300-600 ms, a snapshot every 2000 commands. */
-    public static ConsensusSettings oneRegion(
-            String clusterName, PeerId self, List<Peer> peers, Path directory, ClusterKeys keys) {
-        return new ConsensusSettings(
-                clusterName,
-                groupNamed(clusterName),
-                Entry.VOTER,
-                self,
-                peers,
-                directory,
-                Duration.ofMillis(300),
-                Duration.ofMillis(600),
-                2000,
-                Duration.ofMillis(20),
-                keys);
-    }
-
     /** The group of a cluster that was formed when groups had no identity but the cluster's name. */
     public static UUID groupNamed(String clusterName) {
         return UUID.nameUUIDFromBytes(("ark:" + clusterName).getBytes(StandardCharsets.UTF_8));

@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  */
 public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath, HostSettings settings, Mark guard) {
 
+    /** The main class of the process, which is in a module that this one does not see. */
+    public static final String MAIN = "io.genericark.kithost.KitHostMain";
+
     /** JVM options of every kit-host: small and silent, and it exits when out of memory. */
     public static final List<String> JVM_OPTIONS = List.of(
             "--enable-native-access=ALL-UNNAMED",
@@ -77,7 +80,7 @@ public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath
         List<String> command = new ArrayList<>();
         command.add(java.toString());
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", classPath, KitHostMain.class.getName(), settings.toArgument(), hostId));
+        command.addAll(List.of("-cp", classPath, MAIN, settings.toArgument(), hostId));
         return command;
     }
 }

@@ -99,14 +99,14 @@ public final class AgentMain implements Callable<Integer> {
             Thread.ofVirtual().start(() -> checkUnit(unit, systemctl, running, log));
         }
         var ended = running.get().ended().join();
-        while (ended.manner() == ArkNode.Manner.FORGOT) {
+        while (ended.kind() == NodeExit.Kind.STATE_DISCARDED) {
             running.get().close();
             running.set(ArkNode.start(settings));
             ended = running.get().ended().join();
         }
         manager.status(ended.why());
         System.err.println("ark agent: " + ended.why());
-        return ended.manner() == ArkNode.Manner.STOPPED ? 0 : 1;
+        return ended.kind() == NodeExit.Kind.STOPPED ? 0 : 1;
     }
 
     private static void raisePriority(Logger log) {

@@ -68,7 +68,7 @@ public final class ArkNode implements AutoCloseable {
 
     private final NodeSettings settings;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private final CompletableFuture<Ended> ended = new CompletableFuture<>();
+    private final CompletableFuture<NodeExit> ended = new CompletableFuture<>();
     private final Ports.Clocks clocks = new MachineClocks();
     private final ReplicatedState keeper = new ReplicatedState();
     private final EarlyEvents events = new EarlyEvents();
@@ -92,17 +92,6 @@ public final class ArkNode implements AutoCloseable {
 
     /** How a node is at one moment. */
     record Snapshot(ClusterState state, NodeReport report, NodeView view) {}
-
-    /** How a node stopped. */
-    public record Ended(Manner manner, String why) {}
-
-    /** Why a node stopped, and whether to start it again. */
-    public enum Manner {
-        STOPPED,
-        HALTED,
-        /** It discarded its state: start it again as an empty node. */
-        FORGOT
-    }
 
     private ArkNode(NodeSettings settings) throws IOException {
         this.settings = settings;
@@ -409,9 +398,9 @@ public final class ArkNode implements AutoCloseable {
                                     keeper,
                                     new FromConsensus()));
                         },
-                        (manner, why) -> {
+                        (kind, why) -> {
                             LOG.error("{}", why);
-                            end(manner, why);
+                            end(kind, why);
                         }));
     }
 
@@ -490,7 +479,7 @@ public final class ArkNode implements AutoCloseable {
     }
 
     /** Completes when the node has stopped. */
-    public CompletableFuture<Ended> ended() {
+    public CompletableFuture<NodeExit> ended() {
         return ended;
     }
 
@@ -514,11 +503,11 @@ public final class ArkNode implements AutoCloseable {
                 LOG.warn("error while stopping: {}", e.toString());
             }
         }
-        ended.complete(new Ended(Manner.STOPPED, "closed"));
+        ended.complete(new NodeExit(NodeExit.Kind.STOPPED, "closed"));
     }
 
-    private void end(Manner manner, String why) {
-        if (ended.complete(new Ended(manner, why))) {
+    private void end(NodeExit.Kind kind, String why) {
+        if (ended.complete(new NodeExit(kind, why))) {
             Thread.ofPlatform().name("end").start(this::close);
         }
     }
@@ -529,7 +518,7 @@ public final class ArkNode implements AutoCloseable {
         var unprotected =
                 !UnprotectedServices.on(keeper.state(), settings.self()).isEmpty();
         end(
-                Manner.STOPPED,
+                NodeExit.Kind.STOPPED,
                 settings.self()
                         + (unprotected
                                 ? " stopped; its services keep running, unprotected until it is started again"
@@ -559,7 +548,7 @@ public final class ArkNode implements AutoCloseable {
         @Override
         public void halt(String why) {
             LOG.error("stopping this node: {}", why);
-            end(Manner.HALTED, why);
+            end(NodeExit.Kind.HALTED, why);
         }
 
         /** Called again and again, until this node ends. */
@@ -589,7 +578,7 @@ public final class ArkNode implements AutoCloseable {
                 return;
             }
             LOG.error("{}", reason);
-            end(Manner.HALTED, reason);
+            end(NodeExit.Kind.HALTED, reason);
         }
     }
 }

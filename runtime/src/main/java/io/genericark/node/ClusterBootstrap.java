@@ -79,7 +79,7 @@ final class ClusterBootstrap implements AutoCloseable {
             NodeProblems problems,
             LongSupplier bootNanos,
             Beginning begin,
-            BiConsumer<ArkNode.Manner, String> end) {}
+            BiConsumer<NodeExit.Kind, String> end) {}
 
     /** Joins the consensus on one log. */
     interface Beginning {
@@ -198,7 +198,7 @@ final class ClusterBootstrap implements AutoCloseable {
             incarnations.writeOff(known);
             if (surroundings.log().consensus().isPresent()) {
                 // it keeps its log until it has stopped: only the next start may join one again
-                surroundings.end().accept(ArkNode.Manner.FORGOT, why);
+                surroundings.end().accept(NodeExit.Kind.STATE_DISCARDED, why);
             } else {
                 LOG.error("{}", why);
                 own = read();
@@ -246,7 +246,7 @@ final class ClusterBootstrap implements AutoCloseable {
     private void halt(Exception cause) {
         surroundings
                 .end()
-                .accept(ArkNode.Manner.HALTED, "this node cannot join the cluster's log: " + cause.getMessage());
+                .accept(NodeExit.Kind.HALTED, "this node cannot join the cluster's log: " + cause.getMessage());
     }
 
     private void pass() throws IOException {
@@ -351,7 +351,7 @@ final class ClusterBootstrap implements AutoCloseable {
     /** As the cluster's state says; until that is known, as the configuration says. */
     private SortedSet<NodeId> members() {
         var state = surroundings.keeper().state();
-        return state.isFormed() ? NodeChanger.members(state) : founders;
+        return state.isFormed() ? MemberAddresses.members(state) : founders;
     }
 
     private List<Diagnostic> problems() {

@@ -86,7 +86,7 @@ final class Greeter {
         var state = keeper.state();
         return standing(own) == Standing.WITH_LEADER
                 && state.nodes().containsKey(settings.self())
-                && !NodeChanger.members(state).contains(peer);
+                && !MemberAddresses.members(state).contains(peer);
     }
 
     private Welcome welcome(@Nullable Formation formation, Greeting peer) {

@@ -1,6 +1,7 @@
 package io.genericark.node;
 
 import io.genericark.core.Action;
+import io.genericark.core.NodeId;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.FencingOrder;
@@ -208,7 +209,7 @@ final class KitHosts implements FencingAttempts.Host {
         var number = unanswered.inspection(answer);
         kitHost.start(new ActionRequest(
                 number,
-                NodeFencing.tag(order.node()),
+                fencingTag(order.node()),
                 order.node().value(),
                 order.kit(),
                 KitAction.FENCE,
@@ -448,5 +449,10 @@ final class KitHosts implements FencingAttempts.Host {
         public void onDied(String reason) {
             var _ = self.thenAccept(client -> KitHosts.this.died(client, reason));
         }
+    }
+
+    /** No resource has such a tag, so a fencing kit and a resource never wait for each other. */
+    static String fencingTag(NodeId target) {
+        return "fence:" + target;
     }
 }

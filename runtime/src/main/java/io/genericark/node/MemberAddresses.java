@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Where each node of the cluster is reached: as the cluster's state says, or else this node's configuration. The configuration alone counts
@@ -26,7 +28,7 @@ final class MemberAddresses {
         }
         var all = new TreeMap<>(configured);
         all.putAll(state.reconfiguration().addresses());
-        all.keySet().retainAll(NodeChanger.members(state));
+        all.keySet().retainAll(members(state));
         return all;
     }
 
@@ -115,5 +117,15 @@ final class MemberAddresses {
                 ? new HostPort(HostPort.parse(ends.getFirst()).host(), port)
                 : HostPort.parse(given.consensus(), port);
         return new NodeAddress(consensus.toString(), ends);
+    }
+
+    /** The nodes of the cluster, with one that is being added. */
+    static SortedSet<NodeId> members(ClusterState state) {
+        var members = new TreeSet<>(state.nodes().keySet());
+        var change = state.reconfiguration().nodes();
+        if (change != null && change.adding() != null) {
+            members.add(change.adding());
+        }
+        return members;
     }
 }

@@ -8,7 +8,6 @@ import io.genericark.core.NodeId;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Carries out a change of nodes, on the leader of the log. Repeatable at any point, also by the next leader. Pure.
@@ -19,19 +18,9 @@ import java.util.TreeSet;
 final class NodeChanger {
     private NodeChanger() {}
 
-    /** The nodes of the cluster, with one that is being added. */
-    static SortedSet<NodeId> members(ClusterState state) {
-        var members = new TreeSet<>(state.nodes().keySet());
-        var change = state.reconfiguration().nodes();
-        if (change != null && change.adding() != null) {
-            members.add(change.adding());
-        }
-        return members;
-    }
-
     /** The nodes that may vote about the log. */
     static SortedSet<NodeId> consensusGroup(ClusterState state) {
-        var group = members(state);
+        var group = MemberAddresses.members(state);
         var change = state.reconfiguration().nodes();
         var removing = change == null ? null : change.removing();
         if (change != null

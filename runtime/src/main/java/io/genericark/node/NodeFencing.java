@@ -10,11 +10,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** What {@link FencingRounds} needs of a node. */
 record NodeFencing(ReplicatedState keeper, KitHosts kitHosts, ConsensusLog log) implements FencingRounds.Outside {
-    /** No resource has such a tag, so a fencing kit and a resource never wait for each other. */
-    static String tag(NodeId target) {
-        return "fence:" + target;
-    }
-
     @Override
     public ClusterState state() {
         return keeper.state();
@@ -23,7 +18,7 @@ record NodeFencing(ReplicatedState keeper, KitHosts kitHosts, ConsensusLog log) 
     @Override
     public CompletableFuture<FromHost.Finished> check(FencingSettings settings, NodeId target) {
         return kitHosts.inspect(
-                tag(target),
+                KitHosts.fencingTag(target),
                 target.value(),
                 settings.kit(),
                 KitAction.FENCE_CHECK,

@@ -104,7 +104,7 @@ final class UpgradeProgress {
         if (now.formatLevel() < FormatLevels.NEWEST) {
             return unfinished(missing(now)).sentence();
         }
-        var outdated = NodeChanger.members(now).stream()
+        var outdated = MemberAddresses.members(now).stream()
                 .filter(node -> versions.isOutdated(node, now.formatLevel()))
                 .toList();
         return outdated.isEmpty()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -192,8 +193,18 @@ class CorruptStateExceptionTest {
     void stateOfAnotherClusterIsNamed() throws Exception {
         try (Trio trio = copyOf(withLog)) {
             ConsensusSettings own = trio.settings(VICTIM);
-            ConsensusSettings other =
-                    ConsensusSettings.oneRegion("other", VICTIM, own.peers(), own.directory(), own.keys());
+            ConsensusSettings other = new ConsensusSettings(
+                    "other",
+                    ConsensusSettings.groupNamed("other"),
+                    ConsensusSettings.Entry.VOTER,
+                    VICTIM,
+                    own.peers(),
+                    own.directory(),
+                    Duration.ofMillis(300),
+                    Duration.ofMillis(600),
+                    2000,
+                    Duration.ofMillis(20),
+                    own.keys());
             assertThatThrownBy(() -> StorageCheck.run(other))
                     .isInstanceOf(CorruptStateException.class)
                     .hasMessageContaining("belongs to a cluster of another name than \"other\"");

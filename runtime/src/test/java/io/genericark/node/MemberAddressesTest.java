@@ -109,7 +109,7 @@ class MemberAddressesTest {
     void aNewNodeBecomesAVoterWhenItHasTheLogAndAnOldOneIsForgottenWhenItHasNoVoteInTheLog() {
         apply(complete(add("", "10.0.0.4")));
         assertThat(NodeChanger.next(state, OLD_GROUP)).isEmpty();
-        assertThat(NodeChanger.members(state)).contains(D);
+        assertThat(MemberAddresses.members(state)).contains(D);
         assertThat(NodeChanger.next(state, NEW_GROUP)).contains(new Command.AddVoter(D, NodeRole.VOTER));
         apply(new Command.AddVoter(D, NodeRole.VOTER));
         apply(new Command.Join(D, 1));
@@ -122,11 +122,11 @@ class MemberAddressesTest {
                 .isEmpty();
         assertThat(NodeChanger.consensusGroup(state)).containsExactly(A, D);
         assertThat(NodeChanger.next(state, WITHOUT_B)).contains(new Command.RemoveVoter(B));
-        assertThat(NodeChanger.members(state)).contains(B);
+        assertThat(MemberAddresses.members(state)).contains(B);
         apply(new Command.ConfirmVoters(A, 1, 2));
         apply(new Command.ConfirmVoters(D, 1, 2));
         apply(new Command.RemoveVoter(B));
-        assertThat(NodeChanger.members(state)).containsExactly(A, D);
+        assertThat(MemberAddresses.members(state)).containsExactly(A, D);
     }
 
     @Test

@@ -1,13 +1,13 @@
 package io.genericark.kithost.child;
 
+import io.genericark.process.CommandRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A user of this machine, for running programs as that user.
@@ -55,16 +55,10 @@ public record Account(String name, long uid, long gid, String home) {
 
     private static Optional<Account> byGetent(String name) throws InterruptedException {
         try {
-            Process getent = new ProcessBuilder("getent", "passwd", name)
-                    .redirectErrorStream(true)
-                    .start();
-            getent.getOutputStream().close();
-            if (!getent.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                getent.destroyForcibly();
-                return Optional.empty();
-            }
-            String line = new String(getent.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return getent.exitValue() == 0 ? ofLine(line) : Optional.empty();
+            return CommandRun.of(List.of("getent", "passwd", name), Duration.ofSeconds(PATIENCE_SECONDS))
+                    .answer()
+                    .map(String::strip)
+                    .flatMap(Account::ofLine);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -1,6 +1,6 @@
 package io.genericark.kithost.child;
 
-import java.util.List;
+import io.genericark.process.CommandRun;
 
 /**
  * How a child process ended.
@@ -24,9 +24,7 @@ public record ChildResult(Ending ending, int exitCode, String out, String err) {
 
     /** The last lines of its standard error, joined into one line. */
     public String lastErrors() {
-        List<String> lines =
-                err.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        return String.join(" | ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
+        return CommandRun.lastLines(err);
     }
 
     /** Whether it ended by itself with exit code 0. */

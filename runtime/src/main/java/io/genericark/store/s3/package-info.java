@@ -8,7 +8,6 @@
  *   <li>{@code S3Requests}: signs a request ({@code SigV4}), sends it once and says whether it is decided ({@code Reply}).
  *   <li>{@code S3Error}: the error document of S3; {@code S3Problems}: what it means, and the next step.
  *   <li>{@link io.genericark.store.s3.S3Address}: the configured object; {@code S3Target}: its URL and region.
- *   <li>{@link io.genericark.store.s3.S3Policy}: the permissions that the nodes need.
  * </ul>
  */
 @NullMarked

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.genericark.store.s3.S3Address;
-import io.genericark.store.s3.S3Policy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -78,13 +77,6 @@ class StoreAddressTest {
         assertThat(refused.problem().what()).contains("'" + text + "'");
         assertThat(refused.problem().why()).contains(why);
         assertThat(refused.problem().next()).isNotEmpty();
-    }
-
-    @Test
-    void thePolicyAllowsToReadAndWriteThisObjectOnly() throws Exception {
-        StoreAddress address = parse("s3://my-bucket/ark/prod?region=cn-north-1");
-        assertThat(S3Policy.of(((StoreAddress.InS3) address).object()))
-                .contains("[\"s3:GetObject\", \"s3:PutObject\"]", "\"arn:aws-cn:s3:::my-bucket/ark/prod\"");
     }
 
     private static StoreAddress parse(String text) throws StoreAddressException {

@@ -146,9 +146,18 @@ public final class ArkCommandLine {
     private record Factory(Ark ark) implements IFactory {
         @Override
         public <K> K create(Class<K> type) throws Exception {
+            DefinitionFile.Grammar grammar = ArkCommandLine::on;
             try {
-                return type.getDeclaredConstructor(Ark.class).newInstance(ark);
-            } catch (NoSuchMethodException withoutRoot) {
+                for (var constructor : type.getDeclaredConstructors()) {
+                    var parameters = List.of(constructor.getParameterTypes());
+                    constructor.trySetAccessible();
+                    if (parameters.equals(List.of(Ark.class))) {
+                        return type.cast(constructor.newInstance(ark));
+                    }
+                    if (parameters.equals(List.of(Ark.class, DefinitionFile.Grammar.class))) {
+                        return type.cast(constructor.newInstance(ark, grammar));
+                    }
+                }
                 return CommandLine.defaultFactory().create(type);
             } catch (InvocationTargetException e) {
                 throw new IllegalStateException("cannot create " + type, e);

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ClusterApplyCommand implements Callable<Integer> {
     private final Ark ark;
+    private final DefinitionFile.Grammar grammar;
 
     @Parameters(paramLabel = "FILE", description = "the definition")
     private Path file = Path.of("");
@@ -45,15 +46,16 @@ final class ClusterApplyCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    ClusterApplyCommand(Ark ark) {
+    ClusterApplyCommand(Ark ark, DefinitionFile.Grammar grammar) {
         this.ark = ark;
+        this.grammar = grammar;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var look = ark.node().look();
         Plans.requireQuorum(look);
-        var wanted = DefinitionFile.read(file, look, new PaperKits(ark.node(), kits(look)));
+        var wanted = DefinitionFile.read(file, look, new PaperKits(ark.node(), kits(look)), grammar);
         var changes = ChangePlans.find(
                 look,
                 wanted,

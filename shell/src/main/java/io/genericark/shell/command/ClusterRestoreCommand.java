@@ -45,6 +45,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     private record Installation(SavedKit kit, List<NodeId> missing, List<NodeId> differing) {}
 
     private final Ark ark;
+    private final DefinitionFile.Grammar grammar;
 
     @Parameters(paramLabel = "FILE", description = "a file that ark cluster backup has written")
     private Path file = Path.of("");
@@ -67,8 +68,9 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    ClusterRestoreCommand(Ark ark) {
+    ClusterRestoreCommand(Ark ark, DefinitionFile.Grammar grammar) {
         this.ark = ark;
+        this.grammar = grammar;
     }
 
     @Override
@@ -138,7 +140,8 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         backup.definition().forEach(line -> kit(line).ifPresent(used::add));
         var kits = new PaperKits(ark.node(), used);
         var text = String.join("\n", backup.definition());
-        var old = DefinitionFile.of(text, "the definition in " + file, new PaperCluster(look, members, kits), kits);
+        var old = DefinitionFile.of(
+                text, "the definition in " + file, new PaperCluster(look, members, kits), kits, grammar);
         return old.onNodes(node -> place(node, look));
     }
 

@@ -59,18 +59,23 @@ final class DefinitionFile {
     /** One for all lines: to build it takes longer than to run a command. */
     private final CommandLine commands;
 
-    private DefinitionFile(PaperCluster cluster, PaperKits kits, String name) {
+    /** Builds the command line of all commands, for commands that ask this node whatever their options say. */
+    interface Grammar {
+        CommandLine on(NodeAccess node, Console console);
+    }
+
+    private DefinitionFile(PaperCluster cluster, PaperKits kits, String name, Grammar grammar) {
         this.cluster = cluster;
         this.kits = kits;
         this.name = name;
         var console = Console.plain(new PrintWriter(Writer.nullWriter()), new PrintWriter(err, true), Time.SYSTEM);
-        commands = ArkCommandLine.on(new NodeAccess(cluster, Time.SYSTEM), console);
+        commands = grammar.on(new NodeAccess(cluster, Time.SYSTEM), console);
     }
 
     /** Reads a file; every problem is a {@link CommandFailure} that names the line. */
-    static Definition read(Path file, ClusterSnapshot look, PaperKits kits) {
+    static Definition read(Path file, ClusterSnapshot look, PaperKits kits, Grammar grammar) {
         try {
-            return of(UserFile.read(file), file.toString(), look, kits);
+            return of(UserFile.read(file), file.toString(), look, kits, grammar);
         } catch (UnknownEncodingException e) {
             throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
         }
@@ -81,13 +86,14 @@ final class DefinitionFile {
      *
      * @param name what messages call it
      */
-    static Definition of(String text, String name, ClusterSnapshot look, PaperKits kits) {
-        return of(text, name, new PaperCluster(look, kits), kits);
+    static Definition of(String text, String name, ClusterSnapshot look, PaperKits kits, Grammar grammar) {
+        return of(text, name, new PaperCluster(look, kits), kits, grammar);
     }
 
     /** The same, run on this cluster. */
-    static Definition of(String text, String name, PaperCluster cluster, PaperKits kits) {
-        return new DefinitionFile(cluster, kits, name).run(new ScriptLines(new BufferedReader(new StringReader(text))));
+    static Definition of(String text, String name, PaperCluster cluster, PaperKits kits, Grammar grammar) {
+        return new DefinitionFile(cluster, kits, name, grammar)
+                .run(new ScriptLines(new BufferedReader(new StringReader(text))));
     }
 
     private Definition run(ScriptLines script) {

@@ -1,17 +1,12 @@
 package io.genericark.shell.setup;
 
-import io.genericark.kithost.child.ChildResult;
-import io.genericark.kithost.child.Children;
-import io.genericark.process.Mark;
+import io.genericark.process.CommandRun;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The systemd unit {@code ark} that the package has installed.
@@ -43,17 +38,13 @@ public record ArkService(String systemctl, Path booted, List<Path> units) {
 
     /** Starts it, now and at every boot. Returns why that failed. Blocks. */
     public Optional<String> start() throws InterruptedException {
-        try (var scratch = ScratchDirectory.make()) {
-            var result = new Children(
-                            scratch.path(),
-                            new Mark("ARK_RUN", UUID.randomUUID().toString()))
-                    .run(new Children.Command(
-                            List.of(systemctl, "enable", "--now", "ark"), Path.of("/"), Map.of(), "systemctl", WITHIN));
-            if (result.ending() != ChildResult.Ending.EXITED) {
+        try {
+            var run = CommandRun.of(List.of(systemctl, "enable", "--now", "ark"), WITHIN);
+            if (run.timedOut()) {
                 return Optional.of("it is still starting after " + WITHIN.toSeconds() + " s");
             }
-            return result.succeeded() ? Optional.empty() : Optional.of(result.lastErrors());
-        } catch (IOException | UncheckedIOException e) {
+            return run.succeeded() ? Optional.empty() : Optional.of(CommandRun.lastLines(run.err()));
+        } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

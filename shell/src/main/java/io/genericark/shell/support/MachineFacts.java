@@ -1,14 +1,12 @@
 package io.genericark.shell.support;
 
-import java.io.File;
+import io.genericark.process.CommandRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** What the operating system says of this machine. Shows no command lines of processes, because they may hold passwords. */
@@ -62,33 +60,13 @@ public final class MachineFacts {
     }
 
     private static String output(String command) throws InterruptedException {
+        var builder = new ProcessBuilder(command.split(" ")).redirectErrorStream(true);
+        builder.environment().put("LC_ALL", "C");
         try {
-            var file = Files.createTempFile("ark-support", ".txt");
-            try {
-                return output(command, file.toFile());
-            } finally {
-                Files.deleteIfExists(file);
-            }
+            var run = CommandRun.of(builder, Duration.ofSeconds(LONGEST_SECONDS));
+            return run.out() + (run.timedOut() ? "(stopped after " + LONGEST_SECONDS + " s)\n" : "");
         } catch (IOException e) {
             return "(" + e.getMessage() + ")\n";
-        }
-    }
-
-    /** To a file, because a child of the command may keep a pipe open. */
-    private static String output(String command, File file) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command.split(" "))
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(file);
-        builder.environment().put("LC_ALL", "C");
-        var process = builder.start();
-        try {
-            var late = process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)
-                    ? ""
-                    : "(stopped after " + LONGEST_SECONDS + " s)\n";
-            return new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8) + late;
-        } finally {
-            process.destroyForcibly();
         }
     }
 }

@@ -36,7 +36,11 @@ class DefinitionFileTest {
         var report = Samples.report(
                 new NodeId("node-b"), NodeReport.Quorum.YES, state.nodes().keySet());
         return DefinitionFile.of(
-                text, "cluster.ark", new ClusterSnapshot(state, report, 0), new PaperKits(WITHOUT_KITS, kits));
+                text,
+                "cluster.ark",
+                new ClusterSnapshot(state, report, 0),
+                new PaperKits(WITHOUT_KITS, kits),
+                ArkCommandLine::on);
     }
 
     @Test

@@ -75,7 +75,7 @@ final class PlacedWhereKitsAre implements Invariant {
         }
         if (there == Kits.OTHERS && !RunsBesideWhatItMay.binds(before, hierarchy.key())) {
             for (var other : after.nodes().values()) {
-                if (other.mayGetResources()
+                if (SettledCheck.mayGetResources(other)
                         && other.suspectedBy().isEmpty()
                         && !placement.failedOn().containsKey(other.id())
                         && isExtended(after, hierarchy, other.id())

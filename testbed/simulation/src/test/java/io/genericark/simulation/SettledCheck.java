@@ -1,12 +1,15 @@
 package io.genericark.simulation;
 
 import io.genericark.core.Candidates;
+import io.genericark.core.ClusterNode;
 import io.genericark.core.Hierarchies;
 import io.genericark.core.MembershipState;
 import io.genericark.core.Monitoring;
 import io.genericark.core.NodeMode;
+import io.genericark.core.NodeRole;
 import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.UnreleasedResources;
 import io.genericark.core.node.NodeView;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +115,14 @@ final class SettledCheck {
         var state = world.log.newest();
         var hierarchy = Hierarchies.of(state, tag);
         return state.nodes().values().stream()
-                .anyMatch(n -> n.mayGetResources() && Candidates.obstacle(state, hierarchy, n.id()) == null);
+                .anyMatch(n -> mayGetResources(n) && Candidates.obstacle(state, hierarchy, n.id()) == null);
+    }
+
+    /** Whether the state of a node lets it take any hierarchy. */
+    static boolean mayGetResources(ClusterNode node) {
+        return node.presence() == MembershipState.JOINED
+                && node.mode() == NodeMode.ONLINE
+                && node.role() == NodeRole.VOTER
+                && UnreleasedResources.said(node).isEmpty();
     }
 }
