@@ -16,9 +16,7 @@
     <module>plugin-api</module>
     <module>aws-sim</module>
     <module>core</module>
-    <module>runtime/ratis-atomic-file</module>
     <module>runtime</module>
-    <module>runtime/tests</module>
     <module>plugins/aws-support</module>
     <module>plugins/ec2-routetable</module>
     <module>plugins/ip-address</module>
@@ -136,7 +134,17 @@
       <dependency><groupId>io.genericark</groupId><artifactId>aws-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ratis-atomic-file</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-base</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-guard</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-config</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-alerts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-alert-sender</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>runtime-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ec2-routetable</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ip-address</artifactId><version>${project.version}</version></dependency>
@@ -158,6 +166,7 @@
       <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>polyglot</artifactId><version>${graalvm.version}</version></dependency>
       <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>js</artifactId><version>${graalvm.version}</version><type>pom</type></dependency>
       <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><version>${graalvm.version}</version><type>pom</type></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>

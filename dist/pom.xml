@@ -19,7 +19,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-node</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-host</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>shell</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId></dependency><!-- the kit-host lends it to kits -->
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><type>pom</type><scope>runtime</scope></dependency>

@@ -9,47 +9,58 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>runtime</artifactId>
+  <packaging>pom</packaging>
   <name>runtime</name>
-  <description>The ark node: consensus, heartbeats, guard, kit-host, admin server.</description>
+  <description>A module for each process of a machine, and the libraries that they share. ARCHITECTURE.md has the map.</description>
 
-  <properties>
-    <maven.test.skip>true</maven.test.skip><!-- the module runtime/tests compiles and runs src/test -->
-  </properties>
+  <modules>
+    <module>ratis-atomic-file</module>
+    <module>base</module>
+    <module>guard</module>
+    <module>kit-client</module>
+    <module>kit-tools</module>
+    <module>kit-host</module>
+    <module>store</module>
+    <module>config</module>
+    <module>admin</module>
+    <module>alerts</module>
+    <module>alert-sender</module>
+    <module>node</module>
+  </modules>
 
   <dependencies>
-    <dependency><groupId>io.genericark</groupId><artifactId>core</artifactId></dependency>
-    <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
-    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
-    <dependency><groupId>org.pf4j</groupId><artifactId>pf4j</artifactId></dependency>
-    <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>polyglot</artifactId></dependency>
-    <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>js</artifactId><type>pom</type><scope>runtime</scope></dependency>
-    <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><type>pom</type><scope>runtime</scope><optional>true</optional></dependency>
-    <dependency><groupId>io.genericark</groupId><artifactId>ratis-atomic-file</artifactId></dependency><!-- before Ratis -->
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
-    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
-    <plugins>
-      <!-- The version that "ark version" and "ark status" show. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- The version that "ark version" and "ark status" show. -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
+          <executions>
+            <!-- Fixtures for the tests of other modules. Maven resolves the jar even in a build without tests. -->
+            <execution>
+              <id>fixtures</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 </project>

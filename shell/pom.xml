@@ -13,7 +13,9 @@
   <description>The command line and the interactive shell.</description>
 
   <dependencies>
-    <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-admin</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-tools</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-alert-sender</artifactId></dependency><!-- for ark alert test -->
     <!-- the pure part of the kit, for rehearsals: docs/internals/adr/0008-the-shell-plans-vip-moves.md -->
     <dependency><groupId>io.genericark</groupId><artifactId>cross-region-tgw</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId></dependency>
@@ -21,18 +23,11 @@
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
     <!-- the page in the browser; PageFiles names its version, too -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
-    <!-- alerts: mail, SNMP traps, SNS -->
-    <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>
-    <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sns</artifactId>
-      <exclusions>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
-      </exclusions>
-    </dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-host</artifactId><scope>test</scope></dependency><!-- the kit commands start one -->
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-alert-sender</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

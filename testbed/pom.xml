@@ -17,13 +17,7 @@
     <dependency><groupId>io.genericark</groupId><artifactId>aws-sim</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
-    <!-- Only for the order. Linux shares the CPU between sessions, and each node of a test has several, one with a high priority. Next
-         to them the tests of the runtime, all in the one session of Maven, get so little that their kits miss their deadlines. -->
-    <dependency>
-      <groupId>io.genericark</groupId><artifactId>runtime-tests</artifactId><version>${project.version}</version>
-      <type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -13,7 +13,7 @@
   <name>interleavings</name>
   <description>Model-checks classes that threads share. A module of its own, since Lincheck rewrites every class of its JVM.</description>
   <dependencies>
-    <dependency><groupId>io.genericark</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-node</artifactId></dependency>
     <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -23,7 +23,6 @@
     <dependency><groupId>io.genericark</groupId><artifactId>demos</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>simulation</artifactId><version>${project.version}</version><type>pom</type></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>lint</artifactId><version>${project.version}</version><type>pom</type></dependency>
-    <dependency><groupId>io.genericark</groupId><artifactId>runtime-tests</artifactId><version>${project.version}</version><type>pom</type></dependency>
   </dependencies>
 
   <build>

@@ -2,10 +2,10 @@ package io.genericark.awssim;
 
 import io.genericark.awssim.ec2.Variant;
 import io.genericark.awssim.faults.RequestQuota;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.topology.BuiltVpc;
 import io.genericark.awssim.topology.Topology;
 import io.genericark.awssim.topology.TopologyBuilder;
-import io.genericark.awssim.world.AwsError;
 import io.genericark.awssim.world.AwsWorld;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -2,8 +2,8 @@ package io.genericark.awssim;
 
 import io.genericark.awssim.faults.FaultEffect;
 import io.genericark.awssim.faults.Faults;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.world.Outages;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
 import java.time.Duration;
 
 /** Looks up the active packet faults for the world. Thread-safe. */

@@ -1,8 +1,8 @@
 package io.genericark.awssim;
 
+import io.genericark.awssim.model.NetworkInterface;
 import io.genericark.awssim.topology.BuiltVpc;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.NetworkInterface;
 import io.genericark.awssim.world.SimInstance;
 import java.util.Map;
 import java.util.TreeMap;

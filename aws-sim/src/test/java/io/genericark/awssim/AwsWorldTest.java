@@ -5,13 +5,13 @@ import static io.genericark.awssim.OneVpc.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.RouteTable;
+import io.genericark.awssim.model.Tags;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Cidr;
-import io.genericark.awssim.world.RouteTable;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.Tags;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,13 +6,13 @@ import static io.genericark.awssim.RouteActionsTest.assertThatCode;
 import static io.genericark.awssim.RouteActionsTest.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.RouteTarget;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Cidr;
 import io.genericark.awssim.world.PacketResult.Delivered;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.RouteTarget;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,16 +4,16 @@ import static io.genericark.awssim.OneVpc.REGION;
 import static io.genericark.awssim.OneVpc.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult;
 import io.genericark.awssim.world.PacketResult.Delivered;
 import io.genericark.awssim.world.PacketResult.Dropped;
 import io.genericark.awssim.world.PacketResult.LeavesVpc;
-import io.genericark.awssim.world.ResourceId.EniId;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.SourceDestCheck;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;

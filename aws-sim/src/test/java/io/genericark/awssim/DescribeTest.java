@@ -7,8 +7,8 @@ import static io.genericark.awssim.RouteActionsTest.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.SourceDestCheck;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;

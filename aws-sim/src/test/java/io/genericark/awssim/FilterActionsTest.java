@@ -143,7 +143,7 @@ class FilterActionsTest {
         ec2.createRoute(r -> r.routeTableId(aws.main.id().value())
                 .destinationCidrBlock("10.2.0.0/16")
                 .vpcPeeringConnectionId(peering));
-        assertThat(aws.main.state("10.2.0.0/16")).contains(io.genericark.awssim.world.Route.State.BLACKHOLE);
+        assertThat(aws.main.state("10.2.0.0/16")).contains(io.genericark.awssim.model.Route.State.BLACKHOLE);
         assertRefused(
                 "OperationNotPermitted", () -> ec2.acceptVpcPeeringConnection(r -> r.vpcPeeringConnectionId(peering)));
 
@@ -151,7 +151,7 @@ class FilterActionsTest {
             other.acceptVpcPeeringConnection(r -> r.vpcPeeringConnectionId(peering));
         }
 
-        assertThat(aws.main.state("10.2.0.0/16")).contains(io.genericark.awssim.world.Route.State.ACTIVE);
+        assertThat(aws.main.state("10.2.0.0/16")).contains(io.genericark.awssim.model.Route.State.ACTIVE);
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.awssim.imds.Imds;
+import io.genericark.awssim.model.NetworkInterface;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.NetworkInterface;
 import io.genericark.awssim.world.SimInstance;
 import java.io.IOException;
 import java.net.http.HttpResponse;

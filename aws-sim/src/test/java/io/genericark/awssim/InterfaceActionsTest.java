@@ -3,7 +3,7 @@ package io.genericark.awssim;
 import static io.genericark.awssim.RouteActionsTest.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.awssim.world.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.EniId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

@@ -1,11 +1,11 @@
 package io.genericark.awssim;
 
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRouteTable;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.SourceDestCheck;
 import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.ResourceId.SubnetId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

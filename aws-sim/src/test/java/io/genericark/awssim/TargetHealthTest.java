@@ -3,9 +3,9 @@ package io.genericark.awssim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.genericark.awssim.world.Target;
-import io.genericark.awssim.world.TargetHealth.Reason;
-import io.genericark.awssim.world.TargetOperations.Due;
+import io.genericark.awssim.world.elb.Target;
+import io.genericark.awssim.world.elb.TargetHealth.Reason;
+import io.genericark.awssim.world.operations.TargetOperations.Due;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,10 +21,10 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetHealth
 /** Targets are what their probes say, and those are made for real. */
 class TargetHealthTest {
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    private static final io.genericark.awssim.world.TargetHealth SUCCESS =
-            io.genericark.awssim.world.TargetHealth.HEALTHY;
-    private static final io.genericark.awssim.world.TargetHealth FAILURE =
-            io.genericark.awssim.world.TargetHealth.unhealthy(Reason.FAILED_HEALTH_CHECKS);
+    private static final io.genericark.awssim.world.elb.TargetHealth SUCCESS =
+            io.genericark.awssim.world.elb.TargetHealth.HEALTHY;
+    private static final io.genericark.awssim.world.elb.TargetHealth FAILURE =
+            io.genericark.awssim.world.elb.TargetHealth.unhealthy(Reason.FAILED_HEALTH_CHECKS);
 
     private final OneBalancer aws = new OneBalancer();
 
@@ -106,7 +106,7 @@ class TargetHealthTest {
     }
 
     /** By as many probes as it takes; the other targets are not probed meanwhile. */
-    private void turn(Target.Key target, io.genericark.awssim.world.TargetHealth seen) {
+    private void turn(Target.Key target, io.genericark.awssim.world.elb.TargetHealth seen) {
         for (int i = 0; i < 2; i++) {
             aws.pass(Duration.ofSeconds(5));
             due().stream()
@@ -187,7 +187,7 @@ class TargetHealthTest {
         return aws.world.change(OneBalancer.REGION, region -> region.targets().due());
     }
 
-    private String stateAfter(String group, io.genericark.awssim.world.TargetHealth seen) {
+    private String stateAfter(String group, io.genericark.awssim.world.elb.TargetHealth seen) {
         aws.pass(Duration.ofSeconds(5));
         Due due = due().getFirst();
         aws.world.change(OneBalancer.REGION, region -> {

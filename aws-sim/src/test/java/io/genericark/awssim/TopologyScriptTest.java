@@ -3,11 +3,11 @@ package io.genericark.awssim;
 import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.topology.Topology;
 import io.genericark.awssim.topology.TopologyBuilder;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult.Delivered;
-import io.genericark.awssim.world.ResourceId.SubnetId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

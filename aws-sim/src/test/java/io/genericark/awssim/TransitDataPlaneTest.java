@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.genericark.awssim.faults.Fault;
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.world.PacketResult;
 import io.genericark.awssim.world.PacketResult.Delivered;
 import io.genericark.awssim.world.PacketResult.Dropped;
@@ -13,7 +14,6 @@ import io.genericark.awssim.world.PacketResult.LeavesVpc;
 import io.genericark.awssim.world.PacketResult.Lookup;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.SourceDestCheck;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

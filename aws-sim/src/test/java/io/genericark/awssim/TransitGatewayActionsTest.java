@@ -5,7 +5,7 @@ import static io.genericark.awssim.RouteActionsTest.assertThatCode;
 import static io.genericark.awssim.RouteActionsTest.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.awssim.world.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;

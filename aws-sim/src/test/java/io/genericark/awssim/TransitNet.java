@@ -1,13 +1,13 @@
 package io.genericark.awssim;
 
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRegion;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimTransitGateway;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.SourceDestCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.awssim.ec2.Variant;
 import io.genericark.awssim.faults.Fault;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Cidr;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
 import io.genericark.awssim.world.SimTransitTable;
 import io.genericark.awssim.world.SimVpc;
 import java.util.List;

@@ -4,12 +4,12 @@ import static io.genericark.awssim.OneVpc.REGION;
 import static io.genericark.awssim.RouteActionsTest.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.ResourceId.VolumeId;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.VolumeId;
+import io.genericark.awssim.model.Volume.Guest;
+import io.genericark.awssim.model.Volume.MultiAttach;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimVolume;
-import io.genericark.awssim.world.Volume.Guest;
-import io.genericark.awssim.world.Volume.MultiAttach;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

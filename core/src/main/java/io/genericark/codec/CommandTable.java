@@ -1,6 +1,6 @@
 package io.genericark.codec;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

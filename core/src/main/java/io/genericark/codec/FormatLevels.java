@@ -1,14 +1,14 @@
 package io.genericark.codec;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.ClusterStore;
-import io.genericark.core.Command;
-import io.genericark.core.FailoverPolicy;
-import io.genericark.core.Phase;
-import io.genericark.core.PlacementPolicies;
-import io.genericark.core.PlacementRules;
-import io.genericark.core.Reconfiguration;
-import io.genericark.core.UnreleasedResource;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.PlacementPolicies;
+import io.genericark.core.placement.PlacementRules;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.ClusterStore;
+import io.genericark.core.state.Reconfiguration;
+import io.genericark.core.state.UnreleasedResource;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;

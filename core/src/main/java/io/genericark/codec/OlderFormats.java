@@ -1,6 +1,6 @@
 package io.genericark.codec;
 
-import io.genericark.core.Policy;
+import io.genericark.core.resource.Policy;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

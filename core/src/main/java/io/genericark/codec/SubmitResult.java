@@ -1,8 +1,8 @@
 package io.genericark.codec;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.CommandResult;
-import io.genericark.core.Rejection;
+import io.genericark.core.command.CommandResult;
+import io.genericark.core.command.Rejection;
 import java.util.List;
 
 /** The answer to the submitter of a command: what was decided, or why nothing changed. Names the log index. */

@@ -28,7 +28,7 @@ public record Diagnostic(Severity severity, String what, String why, String next
     }
 
     /** The sentence as a template with values. */
-    Message message() {
+    public Message message() {
         var text = why.isEmpty() ? Message.of("{}", what) : Message.of("{}: {}", what, why);
         return next.isEmpty() ? text : Message.of("{}. Next: {}", text, next);
     }
@@ -49,7 +49,7 @@ public record Diagnostic(Severity severity, String what, String why, String next
     }
 
     /** True for the same problem, even in other words. */
-    boolean isAbout(Diagnostic other) {
+    public boolean isAbout(Diagnostic other) {
         return severity == other.severity && what.equals(other.what);
     }
 }

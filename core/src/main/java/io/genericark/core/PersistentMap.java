@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable sorted map, as an AVL tree. A changed copy costs O(log n) and shares the rest, so that the scheduler can ask for the state after
  * each of a thousand placements. It is here because the core uses no library.
  */
-final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
+public final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
     private final @Nullable Node<K, V> root;
     private final int size;
 
@@ -35,7 +35,7 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V> 
     }
 
     /** Returns the argument when it is such a map already. */
-    static <K extends Comparable<K>, V> PersistentMap<K, V> copyOf(SortedMap<K, V> map) {
+    public static <K extends Comparable<K>, V> PersistentMap<K, V> copyOf(SortedMap<K, V> map) {
         if (map instanceof PersistentMap<K, V> same) {
             return same;
         }
@@ -46,17 +46,17 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V> 
         return copy;
     }
 
-    PersistentMap<K, V> with(K key, V value) {
+    public PersistentMap<K, V> with(K key, V value) {
         return new PersistentMap<>(
                 put(root, new SimpleImmutableEntry<>(key, value)), containsKey(key) ? size : size + 1);
     }
 
-    PersistentMap<K, V> without(K key) {
+    public PersistentMap<K, V> without(K key) {
         return containsKey(key) ? new PersistentMap<>(remove(root, key), size - 1) : this;
     }
 
     /** With each value changed; what stays equal is shared. */
-    PersistentMap<K, V> mapped(UnaryOperator<V> change) {
+    public PersistentMap<K, V> mapped(UnaryOperator<V> change) {
         var changed = this;
         for (var entry : entrySet()) {
             var value = change.apply(entry.getValue());

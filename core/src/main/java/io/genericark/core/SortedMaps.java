@@ -5,16 +5,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Copies of maps with one entry more or less. */
-final class SortedMaps {
+public final class SortedMaps {
     private SortedMaps() {}
 
-    static <K extends Comparable<K>, V> SortedMap<K, V> with(Map<K, V> map, K key, V value) {
+    public static <K extends Comparable<K>, V> SortedMap<K, V> with(Map<K, V> map, K key, V value) {
         var more = new TreeMap<>(map);
         more.put(key, value);
         return more;
     }
 
-    static <K extends Comparable<K>, V> SortedMap<K, V> without(Map<K, V> map, K key) {
+    public static <K extends Comparable<K>, V> SortedMap<K, V> without(Map<K, V> map, K key) {
         var fewer = new TreeMap<>(map);
         fewer.remove(key);
         return fewer;

@@ -6,13 +6,13 @@ import java.util.Optional;
  * The rules for the tag of a new resource: it becomes a word in command lines, a part of file names and a variable of
  * programs. Existing tags stay as they are.
  */
-final class TagRules {
+public final class TagRules {
     /** File names are limited in length, and each of these bytes may take three characters there. */
     private static final int MOST_BYTES = 80;
 
     private TagRules() {}
 
-    static Optional<Message> problem(Tag tag) {
+    public static Optional<Message> problem(Tag tag) {
         var text = tag.value();
         if (Character.isLetterOrDigit(text.codePointAt(0))
                 && text.codePoints().allMatch(TagRules::isAllowed)

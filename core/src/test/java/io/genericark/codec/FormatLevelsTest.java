@@ -3,10 +3,10 @@ package io.genericark.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.Submission;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package io.genericark.codec;
 
-import io.genericark.core.Command;
 import io.genericark.core.Message;
+import io.genericark.core.command.Command;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

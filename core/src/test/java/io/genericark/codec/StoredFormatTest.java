@@ -3,10 +3,10 @@ package io.genericark.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
 import io.genericark.core.Message;
-import io.genericark.core.Submission;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.state.ClusterState;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;

@@ -1,6 +1,5 @@
 package io.genericark.scenario;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
@@ -9,6 +8,7 @@ import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeMachine;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 package io.genericark.scenario;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
-import io.genericark.core.StoreTiming;
 import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.StoreTiming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

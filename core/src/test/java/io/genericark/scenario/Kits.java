@@ -1,11 +1,11 @@
 package io.genericark.scenario;
 
-import io.genericark.core.Action;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.ActionResult.Outcome;
+import io.genericark.core.resource.Action;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.genericark.scenario;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.NodeMode;
-import io.genericark.core.NodeRole;
-import io.genericark.core.Placement;
 import io.genericark.core.Tag;
 import io.genericark.core.node.StoreStatus;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

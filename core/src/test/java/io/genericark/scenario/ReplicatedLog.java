@@ -1,15 +1,15 @@
 package io.genericark.scenario;
 
-import io.genericark.core.ClusterMachine;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Rejection;
-import io.genericark.core.Submission;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.command.Submission;
 import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.history.HistoryMachine;
 import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 

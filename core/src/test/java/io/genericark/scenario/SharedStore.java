@@ -2,8 +2,8 @@ package io.genericark.scenario;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
-import io.genericark.core.StoreVote;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.StoreVote;
 import java.util.function.Consumer;
 
 /** The shared object that votes. A request takes 25 ms, and so does its answer. On the network it is a node with the name {@code store}. */

@@ -1,8 +1,8 @@
 package io.genericark.scenario;
 
-import io.genericark.core.Fence;
 import io.genericark.core.node.FencingOrder;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.Fence;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,12 +1,12 @@
 package io.genericark.scenario;
 
-import io.genericark.core.Action;
-import io.genericark.core.KitReport;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.kit.KitReport;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.resource.Action;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;

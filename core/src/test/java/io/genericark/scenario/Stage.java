@@ -1,8 +1,8 @@
 package io.genericark.scenario;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.QuorumLoss;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.genericark.shell;
 
 import io.genericark.shell.command.ArkCommandLine;
-import io.genericark.shell.command.QuickStatus;
+import io.genericark.shell.command.status.QuickStatus;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.interactive.LoginShellCompleter;
 import io.genericark.shell.interactive.Shell;

@@ -18,8 +18,8 @@
  * session      console, node access, exit codes
  * </pre>
  *
- * Depends on the values of the runtime (core, admin) and the parameter types and findings of plugin-api, and on nothing else of them.
- * Read {@code command.Ark} first.
+ * The shell sees neither node nor kit-host: it asks a node through {@code io.genericark.admin}, and starts a kit-host through
+ * {@code io.genericark.kitclient}. Read {@code command.common.Ark} first.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.shell;

@@ -3,7 +3,7 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
-import io.genericark.core.ClusterState;
+import io.genericark.core.state.ClusterState;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
-import io.genericark.core.Command;
-import io.genericark.core.KitReport;
-import io.genericark.core.ResourceState;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.resource.ResourceState;
 import io.genericark.shell.session.Console.Person;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 import io.genericark.shell.session.Exit;
 import org.junit.jupiter.api.Test;
 

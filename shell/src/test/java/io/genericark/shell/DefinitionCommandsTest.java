@@ -2,10 +2,10 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Console.Person;

@@ -3,9 +3,9 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
-import io.genericark.core.Command;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command.Switchover;
+import io.genericark.core.command.Command.Switchover;
 import io.genericark.shell.rehearsal.Rehearsal;
 import io.genericark.shell.rehearsal.Simulations;
 import io.genericark.shell.render.Branches;

@@ -2,8 +2,8 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.NodeMode;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.NodeMode;
 import io.genericark.shell.session.Console.Person;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;

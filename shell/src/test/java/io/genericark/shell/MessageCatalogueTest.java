@@ -2,8 +2,8 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.MembershipState;
-import io.genericark.core.NodeMode;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 import io.genericark.shell.render.Language;
 import java.io.IOException;
 import java.nio.file.Files;

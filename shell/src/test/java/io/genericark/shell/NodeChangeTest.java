@@ -2,10 +2,10 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.NodeAddress;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.NodeAddress;
+import io.genericark.core.state.NodeRole;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 import io.genericark.core.history.OperationKind;
 import io.genericark.shell.command.PageCommands;
 import io.genericark.shell.session.Exit;

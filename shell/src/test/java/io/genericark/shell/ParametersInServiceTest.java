@@ -2,8 +2,8 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
 import io.genericark.shell.session.Console.Person;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;

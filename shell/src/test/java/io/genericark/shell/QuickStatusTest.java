@@ -3,11 +3,11 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
-import io.genericark.core.Command;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.ArkCommandLine;
-import io.genericark.shell.command.QuickStatus;
+import io.genericark.shell.command.status.QuickStatus;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;

@@ -2,11 +2,11 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.FencingMode;
-import io.genericark.core.FencingSettings;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

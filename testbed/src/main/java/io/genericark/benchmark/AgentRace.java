@@ -1,8 +1,8 @@
 package io.genericark.benchmark;
 
-import io.genericark.kithost.TrialHost;
-import io.genericark.kithost.protocol.KitAction;
-import io.genericark.kithost.script.Python;
+import io.genericark.kitclient.TrialHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;

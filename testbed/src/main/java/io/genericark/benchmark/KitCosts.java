@@ -1,7 +1,7 @@
 package io.genericark.benchmark;
 
-import io.genericark.kithost.TrialHost;
-import io.genericark.kithost.protocol.KitAction;
+import io.genericark.kitclient.TrialHost;
+import io.genericark.kitclient.protocol.KitAction;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.genericark.benchmark;
 
-import io.genericark.kithost.TrialHost;
-import io.genericark.kithost.protocol.ActionRequest;
-import io.genericark.kithost.protocol.FromHost;
-import io.genericark.kithost.protocol.KitAction;
-import io.genericark.kithost.protocol.Outcome;
-import io.genericark.kithost.script.Python;
+import io.genericark.kitclient.TrialHost;
+import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

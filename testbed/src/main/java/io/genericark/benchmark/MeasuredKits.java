@@ -1,6 +1,6 @@
 package io.genericark.benchmark;
 
-import io.genericark.kithost.script.Python;
+import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -41,7 +41,9 @@ final class Adapted implements AutoCloseable {
                     node.home().resolve("ocf/resource.d/heartbeat/IPaddr2"),
                     "#!/bin/sh\nOCF_ROOT=/usr/lib/ocf exec ip netns exec %s %s \"$@\"\n"
                             .formatted(namespace(node), AGENT));
-            executable(node.systemctl(), Files.readString(source("runtime/src/test/resources/systemd/systemctl")));
+            executable(
+                    node.systemctl(),
+                    Files.readString(source("runtime/kit-host/src/test/resources/systemd/systemctl")));
             Files.writeString(
                     Files.createDirectories(node.systemctl().resolveSibling("units"))
                             .resolve(UNIT),

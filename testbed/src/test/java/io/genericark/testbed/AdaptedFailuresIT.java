@@ -10,10 +10,10 @@ import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ class AdaptedFailuresIT {
         for (var node : cluster.nodes()) {
             var source = Path.of(
                     String.valueOf(System.getProperty("ark.root", "..")),
-                    "runtime/src/test/resources/systemd/systemctl");
+                    "runtime/kit-host/src/test/resources/systemd/systemctl");
             executable(node.systemctl(), Files.readString(source));
             Files.writeString(
                     Files.createDirectories(node.systemctl().resolveSibling("units"))

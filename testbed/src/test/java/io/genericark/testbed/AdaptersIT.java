@@ -7,10 +7,11 @@ import static io.genericark.testbed.TestCluster.awaitLine;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.genericark.core.ClusterNode;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -3,9 +3,9 @@ package io.genericark.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.SubmitResult;
-import io.genericark.core.Command;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.genericark.testbed;
 
 import io.genericark.codec.Codec;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Resource;
-import io.genericark.core.Submission;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.resource.Resource;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import io.genericark.keys.PeerTls;

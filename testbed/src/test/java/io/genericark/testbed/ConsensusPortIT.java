@@ -6,8 +6,8 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import io.genericark.keys.KeyFile;

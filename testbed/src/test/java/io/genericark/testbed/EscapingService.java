@@ -117,7 +117,7 @@ final class EscapingService {
     private void installUnits(NodeId node, Path systemctl) throws IOException {
         var standIn = Path.of(
                 Objects.requireNonNullElse(System.getProperty("ark.root"), ".."),
-                "runtime/src/test/resources/systemd/systemctl");
+                "runtime/kit-host/src/test/resources/systemd/systemctl");
         executable(systemctl, Files.readString(standIn));
         var units = Files.createDirectories(systemctl.resolveSibling("units"));
         Files.writeString(units.resolve(UNIT), """

@@ -4,9 +4,9 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,11 +6,11 @@ import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.ClusterState;
-import io.genericark.core.MembershipState;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

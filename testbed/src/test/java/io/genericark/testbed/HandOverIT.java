@@ -7,7 +7,7 @@ import static io.genericark.testbed.TestCluster.awaitLine;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,7 @@ package io.genericark.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.MembershipState;
+import io.genericark.core.state.MembershipState;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Files;

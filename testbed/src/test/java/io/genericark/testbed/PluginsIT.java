@@ -5,12 +5,12 @@ import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.LocalRecovery;
-import io.genericark.core.Policy;
-import io.genericark.core.Resource;
-import io.genericark.core.Switchback;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Switchback;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

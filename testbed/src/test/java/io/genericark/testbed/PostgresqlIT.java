@@ -6,9 +6,9 @@ import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;

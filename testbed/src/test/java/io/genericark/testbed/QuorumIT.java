@@ -10,7 +10,7 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.NodeReport;
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,8 +6,8 @@ import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.MembershipState;
 import io.genericark.core.NodeId;
+import io.genericark.core.state.MembershipState;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Path;

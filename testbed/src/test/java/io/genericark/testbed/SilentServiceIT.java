@@ -7,8 +7,8 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.ResourceState;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.ResourceState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,10 +8,10 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.SubmitResult;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Resource;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.NodeMode;
 import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Path;

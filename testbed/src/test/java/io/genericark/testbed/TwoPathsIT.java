@@ -7,9 +7,9 @@ import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.NodeMode;
 import io.genericark.demo.cluster.Network;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,9 +8,9 @@ import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Resource;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.genericark.awssim.directconnect;
 
 import io.genericark.awssim.http.ApiCall;
 import io.genericark.awssim.http.JsonService;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ExternalAttachment;
+import io.genericark.awssim.model.ExternalAttachment.Link;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Cidr;
-import io.genericark.awssim.world.ExternalAttachment;
-import io.genericark.awssim.world.ExternalAttachment.Link;
 import io.genericark.awssim.world.Region;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Instance;
-import io.genericark.awssim.world.Instance.StopProtection;
-import io.genericark.awssim.world.InterfaceOperations;
-import io.genericark.awssim.world.NetworkInterface;
-import io.genericark.awssim.world.NetworkInterface.Attachment;
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.ResourceId.AttachmentId;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.SourceDestCheck;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.Instance.StopProtection;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.NetworkInterface.Attachment;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.AttachmentId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.SourceDestCheck;
+import io.genericark.awssim.world.operations.InterfaceOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

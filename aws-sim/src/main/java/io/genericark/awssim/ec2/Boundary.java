@@ -1,14 +1,14 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Resource;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.Resource;
-import io.genericark.awssim.world.ResourceId;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.Answer;
 import io.genericark.awssim.http.ApiCall;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Resource;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.Tags;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.Resource;
-import io.genericark.awssim.world.ResourceId;
 import io.genericark.awssim.world.Resources;
-import io.genericark.awssim.world.Tags;
 import io.genericark.awssim.world.Zone;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

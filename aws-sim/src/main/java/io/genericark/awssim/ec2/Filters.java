@@ -1,8 +1,8 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Resource;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Resource;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.Gateway;
-import io.genericark.awssim.world.ResourceId.GatewayId;
-import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.model.Gateway;
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.VpcId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.InstanceOperations;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.world.operations.InstanceOperations;
 import java.util.List;
 
 /** An image that instances can be launched from. */

@@ -1,11 +1,11 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Instance;
-import io.genericark.awssim.world.InstanceOperations;
-import io.genericark.awssim.world.NetworkInterface;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.InstanceId;
+import io.genericark.awssim.world.operations.InstanceOperations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

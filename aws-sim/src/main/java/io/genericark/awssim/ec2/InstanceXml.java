@@ -1,9 +1,9 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.Xml;
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.NetworkInterface;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Instance;
-import io.genericark.awssim.world.NetworkInterface;
 import io.genericark.awssim.world.Zone;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

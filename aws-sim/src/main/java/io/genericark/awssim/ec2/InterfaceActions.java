@@ -1,16 +1,16 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.NetworkInterface;
-import io.genericark.awssim.world.NetworkInterface.Attachment;
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.PrivateIps.Reassignment;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.NetworkInterface.Attachment;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.AttachmentId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.AttachmentId;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.Zone;
+import io.genericark.awssim.world.operations.PrivateIps.Reassignment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

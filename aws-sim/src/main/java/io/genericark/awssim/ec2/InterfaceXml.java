@@ -1,12 +1,12 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.Xml;
+import io.genericark.awssim.model.ElasticIp;
+import io.genericark.awssim.model.ElasticIp.Association;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.NetworkInterface.Attachment;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.ElasticIp;
-import io.genericark.awssim.world.ElasticIp.Association;
-import io.genericark.awssim.world.NetworkInterface;
-import io.genericark.awssim.world.NetworkInterface.Attachment;
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
 import io.genericark.awssim.world.Zone;
 
 /** A network interface as EC2 writes it, separately and inside an instance. */

@@ -1,12 +1,12 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.InstanceOperations.Launch;
-import io.genericark.awssim.world.InstanceOperations.Launch.Device;
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.world.operations.InstanceOperations.Launch;
+import io.genericark.awssim.world.operations.InstanceOperations.Launch.Device;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.Zone;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Cidr;
-import io.genericark.awssim.world.PrefixList;
-import io.genericark.awssim.world.PrefixList.Entry;
-import io.genericark.awssim.world.PrefixList.Family;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.PrefixList;
+import io.genericark.awssim.model.PrefixList.Entry;
+import io.genericark.awssim.model.PrefixList.Family;
+import io.genericark.awssim.model.ResourceId.PrefixListId;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.PrefixListId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Cidr;
-import io.genericark.awssim.world.Destination;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.GatewayId;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.PrefixListId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.VpcPeeringId;
-import io.genericark.awssim.world.RouteTarget;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.Destination;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.PrefixListId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.RouteTarget;
 import java.util.List;
 import java.util.Map;
 

@@ -1,13 +1,13 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Cidr;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.TransitAttachment;
+import io.genericark.awssim.model.TransitRoute;
+import io.genericark.awssim.model.TransitTable;
 import io.genericark.awssim.world.LongestMatch;
 import io.genericark.awssim.world.Transit;
-import io.genericark.awssim.world.TransitAttachment;
-import io.genericark.awssim.world.TransitRoute;
-import io.genericark.awssim.world.TransitTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

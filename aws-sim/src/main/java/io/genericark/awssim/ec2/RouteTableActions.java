@@ -1,10 +1,10 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.ResourceId.AssociationId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.VpcId;
-import io.genericark.awssim.world.RouteTable;
+import io.genericark.awssim.model.ResourceId.AssociationId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.RouteTable;
 import java.util.List;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 package io.genericark.awssim.ec2;
 
+import io.genericark.awssim.model.ResourceId.PrefixListId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.RouteTable;
+import io.genericark.awssim.model.RouteTable.Association;
+import io.genericark.awssim.model.RouteTarget;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.PrefixListId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.Route;
-import io.genericark.awssim.world.RouteTable;
-import io.genericark.awssim.world.RouteTable.Association;
-import io.genericark.awssim.world.RouteTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

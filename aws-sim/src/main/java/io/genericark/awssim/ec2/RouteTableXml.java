@@ -1,11 +1,11 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.Destination;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.Route;
-import io.genericark.awssim.world.RouteTable;
-import io.genericark.awssim.world.RouteTable.Association;
-import io.genericark.awssim.world.RouteTarget;
+import io.genericark.awssim.model.Destination;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.RouteTable;
+import io.genericark.awssim.model.RouteTable.Association;
+import io.genericark.awssim.model.RouteTarget;
 import java.util.List;
 
 /** A route table as EC2 writes it. */

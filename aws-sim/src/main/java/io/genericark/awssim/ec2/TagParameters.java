@@ -1,7 +1,7 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -1,16 +1,16 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.ExternalAttachment;
-import io.genericark.awssim.world.PeeringSide;
+import io.genericark.awssim.model.ExternalAttachment;
+import io.genericark.awssim.model.PeeringSide;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.TransitAttachment;
+import io.genericark.awssim.model.TransitState;
+import io.genericark.awssim.model.VpcAttachment;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
-import io.genericark.awssim.world.ResourceId.VpcId;
 import io.genericark.awssim.world.Transit;
-import io.genericark.awssim.world.TransitAttachment;
-import io.genericark.awssim.world.TransitState;
-import io.genericark.awssim.world.VpcAttachment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

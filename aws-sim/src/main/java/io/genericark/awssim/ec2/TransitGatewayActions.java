@@ -1,9 +1,9 @@
 package io.genericark.awssim.ec2;
 
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.TransitGateway;
+import io.genericark.awssim.model.TransitOptions;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.TransitGateway;
-import io.genericark.awssim.world.TransitOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.Peering.End;
-import io.genericark.awssim.world.PeeringSide;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.Tags;
-import io.genericark.awssim.world.TransitState;
+import io.genericark.awssim.model.Peering.End;
+import io.genericark.awssim.model.PeeringSide;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.model.TransitState;
 import java.util.List;
 import java.util.Map;
 

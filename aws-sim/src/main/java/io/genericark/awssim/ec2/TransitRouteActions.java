@@ -1,13 +1,13 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Cidr;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.TransitAttachment;
+import io.genericark.awssim.model.TransitRoute;
+import io.genericark.awssim.model.TransitTable;
 import io.genericark.awssim.world.Transit;
-import io.genericark.awssim.world.TransitAttachment;
-import io.genericark.awssim.world.TransitRoute;
-import io.genericark.awssim.world.TransitRouteOperations;
-import io.genericark.awssim.world.TransitTable;
+import io.genericark.awssim.world.operations.TransitRouteOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.genericark.awssim.ec2;
 
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.TransitAttachment;
+import io.genericark.awssim.model.TransitGateway;
+import io.genericark.awssim.model.TransitState;
+import io.genericark.awssim.model.TransitTable;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
 import io.genericark.awssim.world.Transit;
-import io.genericark.awssim.world.TransitAttachment;
-import io.genericark.awssim.world.TransitGateway;
-import io.genericark.awssim.world.TransitState;
-import io.genericark.awssim.world.TransitTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.VolumeId;
+import io.genericark.awssim.model.Volume;
+import io.genericark.awssim.model.Volume.Attachment;
+import io.genericark.awssim.model.Volume.MultiAttach;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.VolumeId;
-import io.genericark.awssim.world.Volume;
-import io.genericark.awssim.world.Volume.Attachment;
-import io.genericark.awssim.world.Volume.MultiAttach;
-import io.genericark.awssim.world.VolumeOperations;
-import io.genericark.awssim.world.VolumeOperations.Detachment;
 import io.genericark.awssim.world.Zone;
+import io.genericark.awssim.world.operations.VolumeOperations;
+import io.genericark.awssim.world.operations.VolumeOperations.Detachment;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 package io.genericark.awssim.ec2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Cidr;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.Subnet;
+import io.genericark.awssim.model.Vpc;
+import io.genericark.awssim.model.Vpc.Block;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.VpcId;
-import io.genericark.awssim.world.Subnet;
-import io.genericark.awssim.world.Vpc;
-import io.genericark.awssim.world.Vpc.Block;
 import io.genericark.awssim.world.Zone;
 import java.util.List;
 import java.util.Map;

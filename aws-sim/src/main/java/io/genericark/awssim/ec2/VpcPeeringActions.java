@@ -1,10 +1,10 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.ResourceId.VpcId;
-import io.genericark.awssim.world.ResourceId.VpcPeeringId;
-import io.genericark.awssim.world.VpcPeering;
-import io.genericark.awssim.world.VpcPeeringOperations;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.VpcPeering;
+import io.genericark.awssim.world.operations.VpcPeeringOperations;
 import java.util.List;
 import java.util.Map;
 

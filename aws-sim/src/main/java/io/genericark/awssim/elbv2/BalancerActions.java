@@ -1,9 +1,9 @@
 package io.genericark.awssim.elbv2;
 
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.LoadBalancer;
-import io.genericark.awssim.world.LoadBalancer.Listener;
-import io.genericark.awssim.world.Subnet;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Subnet;
+import io.genericark.awssim.world.elb.LoadBalancer;
+import io.genericark.awssim.world.elb.LoadBalancer.Listener;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

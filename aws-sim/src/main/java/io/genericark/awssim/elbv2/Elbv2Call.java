@@ -2,9 +2,9 @@ package io.genericark.awssim.elbv2;
 
 import io.genericark.awssim.http.QueryParameters;
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.BalancerOperations;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.Region;
+import io.genericark.awssim.world.operations.BalancerOperations;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.genericark.awssim.http.Answer;
 import io.genericark.awssim.http.ApiCall;
 import io.genericark.awssim.http.AwsService;
 import io.genericark.awssim.http.CommonXml;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.AwsWorld;
 import java.net.InetAddress;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.genericark.awssim.elbv2;
 
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.TargetHealth;
-import io.genericark.awssim.world.TargetOperations.Due;
+import io.genericark.awssim.world.elb.TargetHealth;
+import io.genericark.awssim.world.operations.TargetOperations.Due;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

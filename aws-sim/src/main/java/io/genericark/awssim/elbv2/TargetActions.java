@@ -1,11 +1,11 @@
 package io.genericark.awssim.elbv2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.Target;
-import io.genericark.awssim.world.TargetGroup;
-import io.genericark.awssim.world.TargetHealth;
-import io.genericark.awssim.world.TargetHealth.Reason;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.world.elb.Target;
+import io.genericark.awssim.world.elb.TargetGroup;
+import io.genericark.awssim.world.elb.TargetHealth;
+import io.genericark.awssim.world.elb.TargetHealth.Reason;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

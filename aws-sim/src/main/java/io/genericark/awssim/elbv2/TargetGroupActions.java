@@ -1,13 +1,13 @@
 package io.genericark.awssim.elbv2;
 
 import io.genericark.awssim.http.QueryParameters;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.HealthCheck;
-import io.genericark.awssim.world.HealthCheck.Protocol;
-import io.genericark.awssim.world.LoadBalancer;
-import io.genericark.awssim.world.ResourceId.VpcId;
-import io.genericark.awssim.world.TargetGroup;
-import io.genericark.awssim.world.TargetGroup.TargetType;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.world.elb.HealthCheck;
+import io.genericark.awssim.world.elb.HealthCheck.Protocol;
+import io.genericark.awssim.world.elb.LoadBalancer;
+import io.genericark.awssim.world.elb.TargetGroup;
+import io.genericark.awssim.world.elb.TargetGroup.TargetType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

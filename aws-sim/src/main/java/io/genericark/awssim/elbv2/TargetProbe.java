@@ -1,8 +1,8 @@
 package io.genericark.awssim.elbv2;
 
-import io.genericark.awssim.world.HealthCheck;
-import io.genericark.awssim.world.TargetHealth;
-import io.genericark.awssim.world.TargetHealth.Reason;
+import io.genericark.awssim.world.elb.HealthCheck;
+import io.genericark.awssim.world.elb.TargetHealth;
+import io.genericark.awssim.world.elb.TargetHealth.Reason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

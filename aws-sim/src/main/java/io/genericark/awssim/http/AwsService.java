@@ -1,6 +1,6 @@
 package io.genericark.awssim.http;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 
 /**
  * One AWS service behind the endpoint. Called by many threads at once; takes the world's lock itself. A further service

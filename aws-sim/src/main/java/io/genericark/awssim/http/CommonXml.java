@@ -1,6 +1,6 @@
 package io.genericark.awssim.http;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.util.function.Consumer;
 
 /** How most services with XML answers write a result and an error; EC2 has its own format. */

@@ -10,7 +10,7 @@ import io.genericark.awssim.faults.FaultEffect;
 import io.genericark.awssim.faults.FaultEffect.When;
 import io.genericark.awssim.faults.Faults;
 import io.genericark.awssim.faults.Faults.Verdict;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.genericark.awssim.http;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;

@@ -1,7 +1,7 @@
 package io.genericark.awssim.http;
 
 import com.sun.net.httpserver.Headers;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

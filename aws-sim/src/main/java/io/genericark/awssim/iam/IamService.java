@@ -6,7 +6,7 @@ import io.genericark.awssim.http.ApiCall;
 import io.genericark.awssim.http.AwsService;
 import io.genericark.awssim.http.CommonXml;
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.AwsWorld;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

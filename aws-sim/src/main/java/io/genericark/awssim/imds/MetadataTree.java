@@ -1,9 +1,9 @@
 package io.genericark.awssim.imds;
 
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.NetworkInterface.Attachment;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Instance;
-import io.genericark.awssim.world.NetworkInterface;
-import io.genericark.awssim.world.NetworkInterface.Attachment;
 import io.genericark.awssim.world.Region;
 import io.genericark.awssim.world.RoleKeys;
 import io.genericark.awssim.world.SimInstance;

@@ -1,10 +1,10 @@
 package io.genericark.awssim.route53;
 
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.HostedZone;
-import io.genericark.awssim.world.RecordChange;
-import io.genericark.awssim.world.RecordSet;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.world.route53.HostedZone;
+import io.genericark.awssim.world.route53.RecordChange;
+import io.genericark.awssim.world.route53.RecordSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.genericark.awssim.route53;
 
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.HostedZone;
-import io.genericark.awssim.world.RecordChange;
-import io.genericark.awssim.world.RecordSet;
-import io.genericark.awssim.world.RecordSet.Alias;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.world.route53.HostedZone;
+import io.genericark.awssim.world.route53.RecordChange;
+import io.genericark.awssim.world.route53.RecordSet;
+import io.genericark.awssim.world.route53.RecordSet.Alias;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

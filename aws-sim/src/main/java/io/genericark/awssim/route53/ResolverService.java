@@ -2,14 +2,14 @@ package io.genericark.awssim.route53;
 
 import io.genericark.awssim.http.ApiCall;
 import io.genericark.awssim.http.JsonService;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.ResolverEndpoint;
+import io.genericark.awssim.model.ResourceId.ResolverEndpointId;
+import io.genericark.awssim.model.ResourceId.SecurityGroupId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.Region;
-import io.genericark.awssim.world.ResolverEndpoint;
-import io.genericark.awssim.world.ResolverOperations;
-import io.genericark.awssim.world.ResourceId.ResolverEndpointId;
-import io.genericark.awssim.world.ResourceId.SecurityGroupId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
+import io.genericark.awssim.world.operations.ResolverOperations;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 

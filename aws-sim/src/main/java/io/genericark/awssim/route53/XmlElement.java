@@ -1,6 +1,6 @@
 package io.genericark.awssim.route53;
 
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;

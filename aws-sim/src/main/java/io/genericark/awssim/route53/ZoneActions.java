@@ -1,8 +1,8 @@
 package io.genericark.awssim.route53;
 
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
-import io.genericark.awssim.world.HostedZone;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.world.route53.HostedZone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

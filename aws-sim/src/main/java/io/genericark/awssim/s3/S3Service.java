@@ -5,7 +5,7 @@ import io.genericark.awssim.http.ApiCall;
 import io.genericark.awssim.http.ApiRequest;
 import io.genericark.awssim.http.AwsService;
 import io.genericark.awssim.http.Xml;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.Buckets;
 import io.genericark.awssim.world.Buckets.StoredObject;

@@ -1,7 +1,7 @@
 package io.genericark.awssim.s3;
 
 import io.genericark.awssim.http.ApiRequest;
-import io.genericark.awssim.world.AwsError;
+import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.Buckets.StoredObject;
 import java.util.Optional;
 

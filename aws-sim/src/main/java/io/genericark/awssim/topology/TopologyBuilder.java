@@ -1,5 +1,8 @@
 package io.genericark.awssim.topology;
 
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.topology.Topology.InstanceSpec;
 import io.genericark.awssim.topology.Topology.RegionSpec;
 import io.genericark.awssim.topology.Topology.RouteSpec;
@@ -7,14 +10,11 @@ import io.genericark.awssim.topology.Topology.SubnetSpec;
 import io.genericark.awssim.topology.Topology.TableSpec;
 import io.genericark.awssim.topology.Topology.VpcSpec;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.ResourceId.GatewayId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRegion;
 import io.genericark.awssim.world.SimRouteTable;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.SourceDestCheck;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

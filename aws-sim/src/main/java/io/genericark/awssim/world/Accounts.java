@@ -1,5 +1,6 @@
 package io.genericark.awssim.world;
 
+import io.genericark.awssim.model.AwsError;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,12 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.IdSource;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.Traffic;
+import io.genericark.awssim.world.route53.Dns;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,12 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.Peering.End;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.Peering;
+import io.genericark.awssim.model.Peering.End;
+import io.genericark.awssim.model.PeeringSide;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.model.VpcPeering;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -16,7 +20,7 @@ import java.util.stream.Stream;
  * The connections between the regions: the peerings of transit gateways and of VPCs. A draft like {@link Region}, changed and kept together with one.
  * Not thread-safe; valid only inside that call.
  */
-final class Backbone {
+public final class Backbone {
     private final Map<TransitAttachmentId, Peering> peerings;
     private final Map<VpcPeeringId, VpcPeering> vpcPeerings = new LinkedHashMap<>();
     private final Duration settling;
@@ -42,7 +46,7 @@ final class Backbone {
     }
 
     /** For reading and changing. */
-    Map<VpcPeeringId, VpcPeering> vpcPeerings() {
+    public Map<VpcPeeringId, VpcPeering> vpcPeerings() {
         return vpcPeerings;
     }
 
@@ -54,12 +58,12 @@ final class Backbone {
         return Optional.ofNullable(peerings.get(id));
     }
 
-    void put(Peering peering) {
+    public void put(Peering peering) {
         peerings.put(peering.id(), peering);
     }
 
     /** The peering between two gateways that is neither deleted, rejected nor failed. */
-    Optional<Peering> between(End one, End another, Instant now) {
+    public Optional<Peering> between(End one, End another, Instant now) {
         return peerings.values().stream()
                 .filter(it -> it.joins(one, another) && !it.course().at(now).isGone())
                 .findFirst();

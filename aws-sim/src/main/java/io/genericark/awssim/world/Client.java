@@ -1,7 +1,7 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 
 /** Who opens a connection. */
 public sealed interface Client {

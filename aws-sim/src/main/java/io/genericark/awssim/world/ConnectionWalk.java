@@ -1,10 +1,15 @@
 package io.genericark.awssim.world;
 
 import inet.ipaddr.IPAddress;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.Direction;
+import io.genericark.awssim.model.NetworkAcl;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.ResourceId.PrefixListId;
+import io.genericark.awssim.model.ResourceId.SecurityGroupId;
+import io.genericark.awssim.model.Traffic;
 import io.genericark.awssim.world.PacketResult.Cause;
 import io.genericark.awssim.world.PacketResult.Dropped;
-import io.genericark.awssim.world.ResourceId.PrefixListId;
-import io.genericark.awssim.world.ResourceId.SecurityGroupId;
 import java.util.Optional;
 
 /**

@@ -2,6 +2,7 @@ package io.genericark.awssim.world;
 
 import inet.ipaddr.IPAddress;
 import inet.ipaddr.format.util.DualIPv4v6AssociativeTries;
+import io.genericark.awssim.model.Cidr;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;

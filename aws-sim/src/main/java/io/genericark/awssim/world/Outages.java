@@ -1,6 +1,6 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import java.time.Duration;
 
 /** The faults of packet paths, as opposed to those of the API. Thread-safe. */

@@ -1,12 +1,14 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.NetworkAclId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.model.Peering;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.NetworkAclId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.VpcId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,7 +1,11 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.InstanceId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResolverEndpoint;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.Route;
 import java.util.List;
 
 /** Where a packet ends, why, and the route tables on its path. */

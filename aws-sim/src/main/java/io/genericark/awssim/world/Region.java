@@ -1,20 +1,68 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.AllocationId;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.GatewayId;
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.NetworkAclId;
-import io.genericark.awssim.world.ResourceId.PrefixListId;
-import io.genericark.awssim.world.ResourceId.ResolverEndpointId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.SecurityGroupId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
-import io.genericark.awssim.world.ResourceId.VolumeId;
-import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ElasticIp;
+import io.genericark.awssim.model.ExternalAttachment;
+import io.genericark.awssim.model.Gateway;
+import io.genericark.awssim.model.IdSource;
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.NetworkAcl;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.PrefixList;
+import io.genericark.awssim.model.ResolverEndpoint;
+import io.genericark.awssim.model.Resource;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.ResourceId.AllocationId;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.NetworkAclId;
+import io.genericark.awssim.model.ResourceId.PrefixListId;
+import io.genericark.awssim.model.ResourceId.ResolverEndpointId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.SecurityGroupId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.ResourceId.VolumeId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.RouteTable;
+import io.genericark.awssim.model.RouteTarget;
+import io.genericark.awssim.model.SecurityGroup;
+import io.genericark.awssim.model.Subnet;
+import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.model.TransitGateway;
+import io.genericark.awssim.model.TransitTable;
+import io.genericark.awssim.model.Volume;
+import io.genericark.awssim.model.Vpc;
+import io.genericark.awssim.model.VpcAttachment;
+import io.genericark.awssim.world.elb.LoadBalancer;
+import io.genericark.awssim.world.elb.TargetGroup;
+import io.genericark.awssim.world.operations.AddressOperations;
+import io.genericark.awssim.world.operations.AttachmentOperations;
+import io.genericark.awssim.world.operations.BalancerOperations;
+import io.genericark.awssim.world.operations.ExternalOperations;
+import io.genericark.awssim.world.operations.GatewayOperations;
+import io.genericark.awssim.world.operations.InstanceOperations;
+import io.genericark.awssim.world.operations.InterfaceOperations;
+import io.genericark.awssim.world.operations.NetworkAclOperations;
+import io.genericark.awssim.world.operations.PeeringOperations;
+import io.genericark.awssim.world.operations.PrefixListOperations;
+import io.genericark.awssim.world.operations.PrivateIps;
+import io.genericark.awssim.world.operations.ResolverOperations;
+import io.genericark.awssim.world.operations.RouteOperations;
+import io.genericark.awssim.world.operations.RouteTableOperations;
+import io.genericark.awssim.world.operations.SecurityGroupOperations;
+import io.genericark.awssim.world.operations.TargetOperations;
+import io.genericark.awssim.world.operations.TransitOperations;
+import io.genericark.awssim.world.operations.TransitReferenceOperations;
+import io.genericark.awssim.world.operations.TransitRouteOperations;
+import io.genericark.awssim.world.operations.VolumeOperations;
+import io.genericark.awssim.world.operations.VpcOperations;
+import io.genericark.awssim.world.operations.VpcPeeringOperations;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -138,11 +186,11 @@ public final class Region {
         return Zone.of(name, account);
     }
 
-    IdSource newIds() {
+    public IdSource newIds() {
         return ids;
     }
 
-    InstantSource clock() {
+    public InstantSource clock() {
         return clock;
     }
 
@@ -210,12 +258,12 @@ public final class Region {
         return resolverEndpoints;
     }
 
-    Backbone backbone() {
+    public Backbone backbone() {
         return backbone;
     }
 
     /** Another region, read-only. */
-    Optional<Region> other(String region) {
+    public Optional<Region> other(String region) {
         return region.equals(name) ? Optional.of(this) : others.apply(region);
     }
 
@@ -433,7 +481,7 @@ public final class Region {
     }
 
     /** The instance; AWS's error if it is terminated. */
-    Instance usable(InstanceId id) {
+    public Instance usable(InstanceId id) {
         Instance instance = instances.get(id);
         if (instance.state() == Instance.State.TERMINATED) {
             throw AwsError.badRequest(

@@ -1,5 +1,9 @@
 package io.genericark.awssim.world;
 
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Resource;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.Tags;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +59,11 @@ public final class Resources<K extends ResourceId, V extends Resource> {
         return false;
     }
 
-    void put(K id, V value) {
+    public void put(K id, V value) {
         byId.put(id, value);
     }
 
-    void remove(K id) {
+    public void remove(K id) {
         byId.remove(id);
     }
 }

@@ -1,6 +1,6 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
 import java.util.Locale;
 
 /** Names the access key of an instance's role, so that signed calls of different instances can be distinguished. */

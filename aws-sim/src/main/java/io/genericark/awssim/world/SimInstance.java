@@ -1,8 +1,11 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.InstanceId;
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.NetworkInterface;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.SourceDestCheck;
 
 /** A handle on one instance. Thread-safe; each change is complete when its call returns. */
 public record SimInstance(SimRegion region, InstanceId id) {

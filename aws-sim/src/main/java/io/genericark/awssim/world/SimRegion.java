@@ -1,9 +1,13 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.InstanceId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.model.Volume;
+import io.genericark.awssim.model.Vpc;
 import java.util.Map;
 import java.util.function.Function;
 

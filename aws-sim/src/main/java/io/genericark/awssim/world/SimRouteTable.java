@@ -1,10 +1,14 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.GatewayId;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.RouteTable;
+import io.genericark.awssim.model.RouteTarget;
 import java.util.Optional;
 
 /** A handle on one route table. Thread-safe. */

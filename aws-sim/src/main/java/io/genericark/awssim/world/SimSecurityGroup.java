@@ -1,7 +1,11 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.SecurityGroupId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.Direction;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.SecurityGroupId;
+import io.genericark.awssim.model.SecurityGroup;
+import io.genericark.awssim.model.Traffic;
 import java.util.List;
 
 /** A handle on one security group. Thread-safe. */

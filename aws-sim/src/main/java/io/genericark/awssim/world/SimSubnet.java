@@ -1,9 +1,11 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.InstanceOperations.Launch;
-import io.genericark.awssim.world.ResourceId.EniId;
-import io.genericark.awssim.world.ResourceId.NetworkAclId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
+import io.genericark.awssim.model.NetworkAcl;
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.NetworkAclId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.world.operations.InstanceOperations.Launch;
 import java.util.List;
 
 /** A handle on one subnet. Thread-safe. */

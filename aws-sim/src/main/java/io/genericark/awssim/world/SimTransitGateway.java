@@ -1,10 +1,13 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.Peering.End;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ExternalAttachment;
+import io.genericark.awssim.model.Peering.End;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.Tags;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,7 +1,11 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.TransitRoute;
+import io.genericark.awssim.model.TransitTable;
 import java.util.List;
 import java.util.Optional;
 

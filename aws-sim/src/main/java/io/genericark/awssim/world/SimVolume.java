@@ -1,8 +1,9 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.NetworkInterface.OnTermination;
-import io.genericark.awssim.world.ResourceId.VolumeId;
-import io.genericark.awssim.world.VolumeOperations.Detachment;
+import io.genericark.awssim.model.NetworkInterface.OnTermination;
+import io.genericark.awssim.model.ResourceId.VolumeId;
+import io.genericark.awssim.model.Volume;
+import io.genericark.awssim.world.operations.VolumeOperations.Detachment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

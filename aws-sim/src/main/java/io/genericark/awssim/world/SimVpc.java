@@ -1,10 +1,15 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.GatewayId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.VpcId;
-import io.genericark.awssim.world.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.ResourceId.VpcPeeringId;
+import io.genericark.awssim.model.RouteTable;
+import io.genericark.awssim.model.Subnet;
+import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.model.VpcPeering;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

@@ -1,10 +1,25 @@
 package io.genericark.awssim.world;
 
-import io.genericark.awssim.world.ResourceId.PrefixListId;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.ResourceId.TransitGatewayId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
-import io.genericark.awssim.world.ResourceId.VpcId;
+import io.genericark.awssim.model.AwsError;
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.Course;
+import io.genericark.awssim.model.PeeringSide;
+import io.genericark.awssim.model.ResourceId;
+import io.genericark.awssim.model.ResourceId.PrefixListId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.ResourceId.VpcId;
+import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.TransitAttachment;
+import io.genericark.awssim.model.TransitGateway;
+import io.genericark.awssim.model.TransitOptions;
+import io.genericark.awssim.model.TransitReference;
+import io.genericark.awssim.model.TransitRoute;
+import io.genericark.awssim.model.TransitState;
+import io.genericark.awssim.model.TransitTable;
+import io.genericark.awssim.model.Vpc;
+import io.genericark.awssim.model.VpcAttachment;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -96,7 +111,7 @@ public final class Transit {
     }
 
     /** The attachments of a gateway that are not deleted, rejected or failed. */
-    List<TransitAttachment> attachments(TransitGatewayId gateway) {
+    public List<TransitAttachment> attachments(TransitGatewayId gateway) {
         return attachments().stream()
                 .filter(it ->
                         it.gateway().equals(gateway) && !state(it.course()).isGone())
@@ -104,7 +119,7 @@ public final class Transit {
     }
 
     /** The attachment by which a VPC's packets get to the gateway now. */
-    Optional<VpcAttachment> way(VpcId vpc, TransitGatewayId gateway) {
+    public Optional<VpcAttachment> way(VpcId vpc, TransitGatewayId gateway) {
         return region.vpcAttachments().all().stream()
                 .filter(it -> it.vpc().equals(vpc) && it.gateway().equals(gateway))
                 .filter(it -> state(it.course()).carries())
@@ -188,18 +203,18 @@ public final class Transit {
     }
 
     /** Throws AWS's error unless the state is {@code available} or being modified. */
-    void require(ResourceId id, Course course, Collection<TransitState> allowed) {
+    public void require(ResourceId id, Course course, Collection<TransitState> allowed) {
         if (!allowed.contains(state(course))) {
             throw AwsError.badRequest("IncorrectState", id + " is in invalid state");
         }
     }
 
     /** A state change that starts now and takes as long as states last in this world. */
-    Course course(TransitState first, TransitState then) {
+    public Course course(TransitState first, TransitState then) {
         return Course.of(first, then, now, region.backbone().settling());
     }
 
-    Instant now() {
+    public Instant now() {
         return now;
     }
 }

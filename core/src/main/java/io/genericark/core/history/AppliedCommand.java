@@ -1,10 +1,10 @@
 package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
-import io.genericark.core.CommandResult;
-import io.genericark.core.Submission;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.CommandResult;
+import io.genericark.core.command.Submission;
+import io.genericark.core.state.ClusterState;
 import java.util.List;
 
 /** A command of the log with the state before it and its result. */

@@ -1,7 +1,7 @@
 package io.genericark.core.history;
 
-import io.genericark.core.Command;
-import io.genericark.core.FailedCheck;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.FailedCheck;
 import java.util.Set;
 
 /** Remembers the failed checks of a resource that is in service still: if it fails for good, they are where that began. */

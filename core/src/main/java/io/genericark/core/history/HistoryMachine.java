@@ -1,6 +1,6 @@
 package io.genericark.core.history;
 
-import io.genericark.core.ClusterState;
+import io.genericark.core.state.ClusterState;
 import java.util.List;
 
 /**

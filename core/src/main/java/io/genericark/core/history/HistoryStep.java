@@ -1,9 +1,9 @@
 package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

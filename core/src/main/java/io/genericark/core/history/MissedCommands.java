@@ -1,12 +1,12 @@
 package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

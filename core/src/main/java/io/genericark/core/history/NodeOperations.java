@@ -1,7 +1,7 @@
 package io.genericark.core.history;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.MembershipState;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.MembershipState;
 import java.util.Set;
 import java.util.TreeSet;
 

@@ -1,16 +1,16 @@
 package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.MembershipState;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Phase;
-import io.genericark.core.Placement;
-import io.genericark.core.ResourceState;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.genericark.core.history;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterState;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.genericark.core.history;
 
-import io.genericark.core.Hierarchy;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.Hierarchy;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

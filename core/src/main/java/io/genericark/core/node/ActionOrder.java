@@ -1,7 +1,7 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.Action;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

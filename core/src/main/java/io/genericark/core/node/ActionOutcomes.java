@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Resource;
-import io.genericark.core.ResourceState;
-import io.genericark.core.ResourceStatus;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.ResourceStatus;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -1,16 +1,16 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.MembershipState;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Placement;
-import io.genericark.core.Resource;
-import io.genericark.core.ResourceState;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
-import io.genericark.core.UnprotectedServices;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 
 /**
  * Takes over what an earlier process of this node left running without a lease ({@link UnprotectedStop}).

@@ -1,8 +1,8 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
-import io.genericark.core.Countdown;
-import io.genericark.core.Policy;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Countdown;
+import io.genericark.core.resource.Policy;
 import java.util.TreeMap;
 
 /** Times the decisions that wait, and reports when each is due; see {@link Countdown}. */

@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Placement;
-import io.genericark.core.Policy;
-import io.genericark.core.Resource;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
 
 /**
  * The deepChecks of a resource in service, as often as its policy says. What they find is a warning. Only if the kit says that the

@@ -1,11 +1,11 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
-import io.genericark.core.StoreVote;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.StoreVote;
 import java.util.List;
 
 /** What a node must do, in list order. Performing an effect twice, late or not at all must not break safety. */

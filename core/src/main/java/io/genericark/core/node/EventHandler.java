@@ -1,8 +1,8 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.Command;
-import io.genericark.core.Membership;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
+import io.genericark.core.command.Command;
+import io.genericark.core.rules.Membership;
+import io.genericark.core.state.ClusterNode;
 import java.util.ArrayList;
 import java.util.TreeSet;
 

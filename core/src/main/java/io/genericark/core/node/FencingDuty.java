@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
-import io.genericark.core.Fence;
-import io.genericark.core.Fences;
-import io.genericark.core.MembershipState;
+import io.genericark.core.command.Command;
+import io.genericark.core.rules.Fences;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
 import java.util.List;
 

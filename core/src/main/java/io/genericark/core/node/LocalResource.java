@@ -1,8 +1,8 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.FailedCheck;
-import io.genericark.core.InconclusiveCheck;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.FailedCheck;
+import io.genericark.core.resource.InconclusiveCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

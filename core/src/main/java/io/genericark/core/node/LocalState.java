@@ -1,7 +1,7 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.InconclusiveCheck;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.InconclusiveCheck;
 import org.jspecify.annotations.Nullable;
 
 /** What a node knows about one of its resources. */

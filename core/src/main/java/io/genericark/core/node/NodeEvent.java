@@ -1,12 +1,12 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.Fence;
-import io.genericark.core.KitReport;
 import io.genericark.core.NodeId;
-import io.genericark.core.StoreVote;
 import io.genericark.core.Tag;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.StoreVote;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

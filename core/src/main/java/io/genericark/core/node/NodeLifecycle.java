@@ -1,12 +1,12 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.Command;
-import io.genericark.core.Fences;
-import io.genericark.core.MembershipState;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
-import io.genericark.core.UnreleasedResources;
+import io.genericark.core.command.Command;
+import io.genericark.core.rules.Fences;
+import io.genericark.core.rules.UnreleasedResources;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 
 /**
  * What one node does: a pure function from its view, an event and the time to the next view and its effects.

@@ -1,16 +1,16 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
-import io.genericark.core.Countdown;
-import io.genericark.core.KitReport;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.ReleaseProgress;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.placement.Countdown;
+import io.genericark.core.placement.ReleaseProgress;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.PendingReleases;
-import io.genericark.core.Placement;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.rules.PendingReleases;
+import io.genericark.core.state.Hierarchies;
 import java.util.TreeMap;
 
 /** Times the releases of lost owners, and reports when the time declared for each is over; see {@link PendingReleases}. */

@@ -1,7 +1,7 @@
 package io.genericark.core.node;
 
-import io.genericark.core.BatchCommands;
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
+import io.genericark.core.machine.BatchCommands;
 import java.util.ArrayList;
 import java.util.List;
 

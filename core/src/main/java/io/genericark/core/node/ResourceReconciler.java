@@ -1,19 +1,19 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.LocalRecovery;
-import io.genericark.core.Monitoring;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Phase;
-import io.genericark.core.Placement;
-import io.genericark.core.Resource;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
-import io.genericark.core.UnprotectedServices;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
 import java.util.List;
 
 /** Brings the hierarchies that this node owns to their desired state: children are restored first, parents are removed first. */

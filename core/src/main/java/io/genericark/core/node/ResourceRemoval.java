@@ -1,14 +1,14 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Placement;
-import io.genericark.core.ReleaseProgress;
-import io.genericark.core.Resource;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.ReleaseProgress;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.Hierarchies;
 
 /**
  * Takes a resource out of service on this node.

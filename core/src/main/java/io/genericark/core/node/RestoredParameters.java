@@ -1,12 +1,12 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.Phase;
-import io.genericark.core.Placement;
-import io.genericark.core.Resource;
 import io.genericark.core.Safeguard;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Resource;
 import java.util.SortedMap;
 
 /**

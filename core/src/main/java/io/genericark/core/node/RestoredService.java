@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Placement;
-import io.genericark.core.Resource;
 import io.genericark.core.Safeguard;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Resource;
 
 /**
  * A restore that reports success is confirmed by a quickCheck before the resource counts as in service.

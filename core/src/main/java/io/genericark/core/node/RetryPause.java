@@ -1,6 +1,6 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Placement;
+import io.genericark.core.placement.Placement;
 
 /**
  * The pause before the retry of a hierarchy that failed on every node that can take it, as timed by this node.

@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Placement;
-import io.genericark.core.PlacementRetries;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.rules.PlacementRetries;
+import io.genericark.core.state.Hierarchies;
 import java.util.TreeMap;
 
 /** Times the pause of each hierarchy that waits for a retry, and reports its end; see {@link PlacementRetries}. */

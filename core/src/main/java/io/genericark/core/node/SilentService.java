@@ -1,13 +1,13 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Candidates;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.LocalRecovery;
-import io.genericark.core.Placement;
-import io.genericark.core.Resource;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.state.Hierarchies;
 
 /**
  * A service that does not answer its quickChecks. One missing answer changes nothing; as many in a row as the policy says lead to a

@@ -2,7 +2,7 @@ package io.genericark.core.node;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Safeguard;
-import io.genericark.core.StoreVote;
+import io.genericark.core.state.StoreVote;
 
 /** Applies the answers of the store, and pauses of this machine, to what the node knows about the vote. */
 final class StoreAnswers {

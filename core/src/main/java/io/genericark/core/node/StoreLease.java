@@ -1,11 +1,11 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.ClusterStore;
-import io.genericark.core.Command;
-import io.genericark.core.MembershipState;
 import io.genericark.core.Safeguard;
-import io.genericark.core.StoreVote;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterStore;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.StoreVote;
 import java.util.stream.Stream;
 
 /**

@@ -2,7 +2,7 @@ package io.genericark.core.node;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
-import io.genericark.core.StoreVote;
+import io.genericark.core.state.StoreVote;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.genericark.core.node;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.ClusterStore;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterStore;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -1,16 +1,16 @@
 package io.genericark.core.node;
 
-import io.genericark.core.Action;
-import io.genericark.core.Command;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.MembershipState;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Phase;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
-import io.genericark.core.UnprotectedServices;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 import java.util.TreeSet;
 
 /**

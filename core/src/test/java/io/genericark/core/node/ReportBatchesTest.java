@@ -3,11 +3,11 @@ package io.genericark.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.Codec;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.ResourceState;
-import io.genericark.core.Submission;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.resource.ResourceState;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

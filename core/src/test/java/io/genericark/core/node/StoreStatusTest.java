@@ -2,14 +2,14 @@ package io.genericark.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.ClusterMachine;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
 import io.genericark.core.Safeguard;
-import io.genericark.core.Submission;
 import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 

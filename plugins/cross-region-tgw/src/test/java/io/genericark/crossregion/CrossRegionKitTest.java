@@ -15,7 +15,7 @@ import io.genericark.aws.standin.PolicyWatch;
 import io.genericark.awssim.ec2.Variant;
 import io.genericark.awssim.faults.CallLog.Call;
 import io.genericark.awssim.faults.Fault;
-import io.genericark.awssim.world.SourceDestCheck;
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.crossregion.plan.Plan;
 import io.genericark.crossregion.plan.PlanRequest;
 import io.genericark.crossregion.plan.Scope;

@@ -2,10 +2,10 @@ package io.genericark.crossregion;
 
 import io.genericark.aws.AwsClients;
 import io.genericark.aws.standin.SimUnderTest;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.SubnetId;
 import io.genericark.awssim.world.SimRegion;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.RecoveryKitContract;
-import io.genericark.awssim.world.Volume.MultiAttach;
+import io.genericark.awssim.model.Volume.MultiAttach;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

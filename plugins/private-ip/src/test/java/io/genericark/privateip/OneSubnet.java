@@ -3,10 +3,10 @@ package io.genericark.privateip;
 import static io.genericark.aws.standin.SampleNodes.REGION;
 
 import io.genericark.aws.standin.SimUnderTest;
-import io.genericark.awssim.world.NetworkInterface;
-import io.genericark.awssim.world.PrivateIps.Reassignment;
+import io.genericark.awssim.model.NetworkInterface;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimSubnet;
+import io.genericark.awssim.world.operations.PrivateIps.Reassignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

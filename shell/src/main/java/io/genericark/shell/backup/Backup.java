@@ -1,6 +1,6 @@
 package io.genericark.shell.backup;
 
-import io.genericark.core.PushedFile;
+import io.genericark.core.kit.PushedFile;
 import java.util.List;
 import java.util.SortedMap;
 

@@ -3,6 +3,37 @@ package io.genericark.shell.command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
+import io.genericark.shell.command.cluster.ClusterCommand;
+import io.genericark.shell.command.cluster.ConfigCommand;
+import io.genericark.shell.command.cluster.DefinitionFile;
+import io.genericark.shell.command.cluster.ImportCommand;
+import io.genericark.shell.command.cluster.InitCommand;
+import io.genericark.shell.command.cluster.StoreCommand;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.history.AuditCommand;
+import io.genericark.shell.command.history.EventsCommand;
+import io.genericark.shell.command.history.HistoryCommand;
+import io.genericark.shell.command.history.LogsCommand;
+import io.genericark.shell.command.history.ReportCommand;
+import io.genericark.shell.command.kit.KitCommand;
+import io.genericark.shell.command.kit.PluginCommand;
+import io.genericark.shell.command.node.NodeCommand;
+import io.genericark.shell.command.resource.ApplyCommand;
+import io.genericark.shell.command.resource.DataCommand;
+import io.genericark.shell.command.resource.FailoverCommand;
+import io.genericark.shell.command.resource.RemoveCommand;
+import io.genericark.shell.command.resource.ResourceCommand;
+import io.genericark.shell.command.resource.RestoreCommand;
+import io.genericark.shell.command.resource.SwitchoverCommand;
+import io.genericark.shell.command.status.AlertCommand;
+import io.genericark.shell.command.status.DoctorCommand;
+import io.genericark.shell.command.status.QuorumCommand;
+import io.genericark.shell.command.status.RehearseCommand;
+import io.genericark.shell.command.status.SimulateCommand;
+import io.genericark.shell.command.status.StatusCommand;
+import io.genericark.shell.command.status.WhyCommand;
+import io.genericark.shell.command.syntax.Durations;
+import io.genericark.shell.command.vip.VipCommand;
 import io.genericark.shell.render.Language;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
@@ -95,7 +126,7 @@ public final class ArkCommandLine {
     }
 
     /** Builds the command line for commands that ask this node, whatever their options say. */
-    static CommandLine on(NodeAccess node, Console console) {
+    public static CommandLine on(NodeAccess node, Console console) {
         return create(new Ark(console, node), console, COMMANDS);
     }
 

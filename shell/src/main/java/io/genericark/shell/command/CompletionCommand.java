@@ -1,5 +1,6 @@
 package io.genericark.shell.command;
 
+import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.Message;
+import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;

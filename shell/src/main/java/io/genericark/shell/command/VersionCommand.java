@@ -1,6 +1,8 @@
 package io.genericark.shell.command;
 
-import io.genericark.node.Version;
+import io.genericark.build.Version;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;

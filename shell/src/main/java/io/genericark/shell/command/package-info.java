@@ -1,7 +1,7 @@
 /**
- * The grammar: {@link io.genericark.shell.command.ArkCommandLine} builds it, {@link io.genericark.shell.command.Ark} is
- * its root. Each command is a small class, or a method of its group's class: it reads the cluster, asks pure functions of
- * {@code view} and {@code rehearsal}, and prints. {@link io.genericark.shell.command.CommandSubmitter} submits and waits.
+ * The grammar. {@link ArkCommandLine} builds it from the packages below this one, one for each noun. A command is a
+ * small class, or a method of the class of its group: it reads the cluster, asks pure functions of {@code view} and
+ * {@code rehearsal}, and prints.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.shell.command;

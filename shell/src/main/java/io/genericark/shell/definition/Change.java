@@ -1,6 +1,6 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.Command;
+import io.genericark.core.command.Command;
 
 /**
  * One command that brings a cluster closer to a definition.

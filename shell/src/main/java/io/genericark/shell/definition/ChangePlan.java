@@ -1,8 +1,8 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.state.ClusterState;
 import io.genericark.shell.rehearsal.Step;
 import java.util.Collections;
 import java.util.List;

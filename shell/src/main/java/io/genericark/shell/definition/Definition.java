@@ -1,15 +1,15 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Dependency;
-import io.genericark.core.DesiredState;
-import io.genericark.core.FencingSettings;
-import io.genericark.core.Monitoring;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
-import io.genericark.core.PlacementRules;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.PlacementRules;
+import io.genericark.core.resource.Dependency;
+import io.genericark.core.resource.DesiredState;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.FencingSettings;
+import io.genericark.core.state.NodeMode;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,10 +1,10 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.Command;
-import io.genericark.core.KitCompatibility;
 import io.genericark.core.NodeId;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

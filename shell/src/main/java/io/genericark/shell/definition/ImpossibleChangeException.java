@@ -1,6 +1,6 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.Rejection;
+import io.genericark.core.command.Rejection;
 
 /** A cluster cannot be brought to a definition. The message says why, and what to do next. */
 public final class ImpossibleChangeException extends RuntimeException {

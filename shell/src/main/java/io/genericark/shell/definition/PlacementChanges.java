@@ -1,8 +1,8 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.Colocation;
-import io.genericark.core.Command;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Colocation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

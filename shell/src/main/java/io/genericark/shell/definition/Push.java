@@ -1,10 +1,10 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.Command;
-import io.genericark.core.KitCompatibility;
 import io.genericark.core.NodeId;
-import io.genericark.core.PushedFile;
-import io.genericark.core.PushedKit;
+import io.genericark.core.command.Command;
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.kit.PushedKit;
+import io.genericark.core.rules.KitCompatibility;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,9 +1,9 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
-import io.genericark.core.Rejection;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.state.ClusterState;
 import io.genericark.shell.rehearsal.Rehearsal;
 import io.genericark.shell.rehearsal.Step;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.genericark.shell.definition;
 
-import io.genericark.core.Colocation;
-import io.genericark.core.FailoverPolicy;
-import io.genericark.core.Policy;
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.resource.Policy;
 import java.util.Map;
 
 /** How values are shown to people. */

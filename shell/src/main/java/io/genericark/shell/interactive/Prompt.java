@@ -1,6 +1,6 @@
 package io.genericark.shell.interactive;
 
-import io.genericark.shell.command.Ark;
+import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;

@@ -1,17 +1,17 @@
 package io.genericark.shell.rehearsal;
 
-import io.genericark.core.Action;
-import io.genericark.core.ClusterNode;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command.GiveUp;
-import io.genericark.core.Command.Suspect;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
-import io.genericark.core.Suspicion;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command.GiveUp;
+import io.genericark.core.command.Command.Suspect;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.Suspicion;
 import io.genericark.shell.view.Names;
 import java.util.List;
 import java.util.SortedSet;

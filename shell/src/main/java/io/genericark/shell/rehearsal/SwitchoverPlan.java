@@ -2,10 +2,10 @@ package io.genericark.shell.rehearsal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command.Switchover;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.KitOverride;
+import io.genericark.core.command.Command.Switchover;
+import io.genericark.core.kit.KitOverride;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

@@ -3,7 +3,7 @@ package io.genericark.shell.render;
 import static io.genericark.shell.render.Table.cell;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.Resource;
+import io.genericark.core.resource.Resource;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.ArrayList;
 

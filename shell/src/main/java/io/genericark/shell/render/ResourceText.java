@@ -1,9 +1,9 @@
 package io.genericark.shell.render;
 
-import io.genericark.core.Failover;
-import io.genericark.core.FailoverLimits;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Resource;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.DurationText;
 import io.genericark.shell.view.Names;

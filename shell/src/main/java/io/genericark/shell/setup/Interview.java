@@ -1,8 +1,8 @@
 package io.genericark.shell.setup;
 
 import io.genericark.core.Diagnostic;
-import io.genericark.core.NodeRole;
 import io.genericark.core.Severity;
+import io.genericark.core.state.NodeRole;
 import io.genericark.shell.setup.NodeEntry.Ports;
 import java.util.function.Function;
 

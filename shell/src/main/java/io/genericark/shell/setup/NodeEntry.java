@@ -3,7 +3,7 @@ package io.genericark.shell.setup;
 import com.typesafe.config.Config;
 import io.genericark.config.HostPort;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
+import io.genericark.core.state.NodeRole;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;

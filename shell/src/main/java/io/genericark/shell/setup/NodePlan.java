@@ -37,7 +37,7 @@ public record NodePlan(Place place, ClusterSettings cluster, NodeEntry self, Key
     /** In an installation, or in a checkout. */
     private static String reference() {
         var home = Path.of(Objects.requireNonNullElse(System.getProperty("ark.home"), "/opt/ark"));
-        return Stream.of("reference.conf", "runtime/src/main/resources/reference.conf")
+        return Stream.of("reference.conf", "runtime/config/src/main/resources/reference.conf")
                 .map(home::resolve)
                 .filter(Files::exists)
                 .findFirst()

@@ -1,7 +1,7 @@
 package io.genericark.shell.support;
 
-import io.genericark.kithost.calls.Masking;
-import io.genericark.kithost.calls.SecretParameters;
+import io.genericark.kitclient.secrets.Masking;
+import io.genericark.kitclient.secrets.SecretParameters;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.genericark.shell.view;
 
 import io.genericark.admin.NodeReport;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Countdown;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.NodeId;
-import io.genericark.core.Placement;
-import io.genericark.core.PlacementRetries;
-import io.genericark.core.ResourceState;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Countdown;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.rules.PlacementRetries;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import java.util.Map;
 import java.util.Optional;
 

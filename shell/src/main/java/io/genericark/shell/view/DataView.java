@@ -1,11 +1,11 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.DataState;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.DataState;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 

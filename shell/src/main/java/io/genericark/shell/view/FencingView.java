@@ -1,14 +1,14 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.Fence;
-import io.genericark.core.Fences;
-import io.genericark.core.Fencing;
-import io.genericark.core.FencingMode;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.Fences;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.Fencing;
+import io.genericark.core.state.FencingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

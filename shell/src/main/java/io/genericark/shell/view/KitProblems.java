@@ -1,13 +1,13 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.KitCompatibility;
-import io.genericark.core.MembershipState;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.PushedKit;
 import io.genericark.core.Tag;
-import io.genericark.kithost.jar.PluginFiles;
+import io.genericark.core.kit.PushedKit;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.MembershipState;
+import io.genericark.kitclient.plugins.PluginFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.ClusterNode;
-import io.genericark.core.KitCompatibility;
-import io.genericark.core.KitInService;
-import io.genericark.core.KitVersion;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.kit.KitInService;
+import io.genericark.core.kit.KitVersion;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.rehearsal.RehearsalDay;
 import java.time.YearMonth;
 import java.time.ZoneId;

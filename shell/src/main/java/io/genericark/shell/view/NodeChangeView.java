@@ -1,9 +1,9 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.MembershipState;
 import io.genericark.core.Message;
-import io.genericark.core.NodeChange;
 import io.genericark.core.NodeId;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeChange;
 import java.util.List;
 
 /** A change of the cluster's nodes: its progress, and what it waits for. */

@@ -1,14 +1,14 @@
 package io.genericark.shell.view;
 
 import io.genericark.admin.NodeReport;
-import io.genericark.core.ClusterNode;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.MembershipState;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Phase;
-import io.genericark.core.UnprotectedServices;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,17 +1,17 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.Candidates;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.FailoverAnswer;
-import io.genericark.core.FailoverLimits;
-import io.genericark.core.FailoverQuestions;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
-import io.genericark.core.ResourceState;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

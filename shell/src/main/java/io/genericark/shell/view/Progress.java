@@ -1,12 +1,12 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.MembershipState;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;

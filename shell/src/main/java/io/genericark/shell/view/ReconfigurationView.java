@@ -1,11 +1,11 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.ClusterNode;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Timing;
-import io.genericark.core.TimingChange;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.TimingChange;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,10 +1,10 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.Candidates;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.state.ClusterState;
 import io.genericark.rehearsal.RehearsedResource;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.genericark.shell.view;
 
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.core.ReleaseProgress;
 import io.genericark.core.Tag;
-import io.genericark.core.UnreleasedResource;
+import io.genericark.core.placement.ReleaseProgress;
+import io.genericark.core.state.UnreleasedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

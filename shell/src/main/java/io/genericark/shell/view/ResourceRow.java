@@ -1,13 +1,13 @@
 package io.genericark.shell.view;
 
 import io.genericark.admin.NodeReport;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.Message;
-import io.genericark.core.Phase;
-import io.genericark.core.Resource;
-import io.genericark.core.ResourceState;
-import io.genericark.core.ResourceStatus;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.ResourceStatus;
+import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

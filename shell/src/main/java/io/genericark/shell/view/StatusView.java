@@ -1,7 +1,7 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.Hierarchies;
 import io.genericark.core.Tag;
+import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

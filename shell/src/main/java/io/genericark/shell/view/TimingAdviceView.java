@@ -1,8 +1,8 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
+import io.genericark.core.state.ClusterState;
 import io.genericark.timing.Delays;
 import io.genericark.timing.TimingAdvice;
 import java.util.List;

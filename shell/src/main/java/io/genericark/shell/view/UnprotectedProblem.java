@@ -1,9 +1,9 @@
 package io.genericark.shell.view;
 
 import io.genericark.core.Message;
-import io.genericark.core.Placement;
 import io.genericark.core.Tag;
-import io.genericark.core.UnprotectedServices;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.rules.UnprotectedServices;
 import java.util.Objects;
 
 /** A service that its node left running: nothing stops it there, and no other node starts it. */

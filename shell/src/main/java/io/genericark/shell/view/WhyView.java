@@ -1,17 +1,17 @@
 package io.genericark.shell.view;
 
-import io.genericark.core.Candidates;
 import io.genericark.core.ClusterEvent;
-import io.genericark.core.FailoverLimits;
-import io.genericark.core.FailoverQuestions;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.KitCompatibility;
 import io.genericark.core.NodeId;
-import io.genericark.core.Placement;
-import io.genericark.core.Switchback;
 import io.genericark.core.Tag;
-import io.genericark.core.UnreleasedResource;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Switchback;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.UnreleasedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

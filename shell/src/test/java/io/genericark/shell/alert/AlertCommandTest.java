@@ -2,6 +2,7 @@ package io.genericark.shell.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.alertsender.HttpSink;
 import io.genericark.shell.command.ArkCommandLine;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Time;

@@ -3,7 +3,7 @@ package io.genericark.shell.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.core.PushedFile;
+import io.genericark.core.kit.PushedFile;
 import io.genericark.shell.backup.Backup.SavedKit;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

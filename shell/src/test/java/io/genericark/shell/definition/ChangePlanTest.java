@@ -2,13 +2,13 @@ package io.genericark.shell.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Colocation;
-import io.genericark.core.FailoverPolicy;
 import io.genericark.core.NodeId;
-import io.genericark.core.PlacementRules;
-import io.genericark.core.Policy;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.placement.PlacementRules;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.state.ClusterState;
 import io.genericark.shell.definition.ChangePlan.NewParameters;
 import io.genericark.shell.rehearsal.Rehearsal;
 import io.genericark.shell.rehearsal.Step;

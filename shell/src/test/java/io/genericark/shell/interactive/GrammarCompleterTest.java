@@ -2,9 +2,9 @@ package io.genericark.shell.interactive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import io.genericark.shell.FakeCluster;
 import io.genericark.shell.line.Words;
 import io.genericark.shell.session.Console;

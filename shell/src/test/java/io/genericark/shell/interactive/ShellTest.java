@@ -6,9 +6,9 @@ import static io.genericark.shell.interactive.Keyboard.TAB;
 import static io.genericark.shell.interactive.Keyboard.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.Command;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import io.genericark.shell.FakeCluster;
 import io.genericark.shell.interactive.Keyboard.Kind;
 import io.genericark.shell.session.Exit;

@@ -3,7 +3,7 @@ package io.genericark.shell.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.core.NodeRole;
+import io.genericark.core.state.NodeRole;
 import io.genericark.keys.KeyFileText;
 import io.genericark.shell.setup.NodeEntry.Ports;
 import java.io.IOException;

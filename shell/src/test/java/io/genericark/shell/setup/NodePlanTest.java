@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.config.ConfigFile;
-import io.genericark.core.NodeRole;
 import io.genericark.core.Timing;
+import io.genericark.core.state.NodeRole;
 import io.genericark.keys.KeyFileText;
 import io.genericark.shell.setup.NodeEntry.Ports;
 import io.genericark.shell.setup.NodePlan.Origin;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
+import io.genericark.core.state.NodeRole;
 import io.genericark.shell.setup.MachineAddresses.Local;
 import io.genericark.shell.setup.NodeEntry.Ports;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.node.Effect;
+import io.genericark.core.state.ClusterState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

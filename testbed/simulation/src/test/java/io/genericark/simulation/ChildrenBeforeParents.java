@@ -1,14 +1,14 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Monitoring;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Fence;
-import io.genericark.core.MembershipState;
 import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.MembershipState;
 
 /** A lost node counts as off only if its machine was off after the lost incarnation had started. */
 final class ConfirmedOffIsOff implements Invariant {

@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
+import io.genericark.core.state.ClusterState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

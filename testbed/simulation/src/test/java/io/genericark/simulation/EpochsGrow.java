@@ -1,10 +1,10 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Action;
-import io.genericark.core.ClusterState;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Action;
+import io.genericark.core.state.ClusterState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

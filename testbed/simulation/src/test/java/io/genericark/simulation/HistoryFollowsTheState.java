@@ -1,11 +1,11 @@
 package io.genericark.simulation;
 
-import io.genericark.core.WithoutSafeguards;
 import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.history.HistoryMachine;
 import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationId;
+import io.genericark.core.machine.WithoutSafeguards;
 import java.util.List;
 
 /**

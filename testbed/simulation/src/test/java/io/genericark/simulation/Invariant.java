@@ -1,11 +1,11 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.state.ClusterState;
 
 /** A promise that must hold in every run; throws a {@link Violation} when it is broken. Keeps its own records, by true time. */
 interface Invariant {

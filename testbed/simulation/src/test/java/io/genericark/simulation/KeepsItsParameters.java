@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Action;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
+import io.genericark.core.resource.Action;
 import java.util.HashMap;
 import java.util.Map;
 

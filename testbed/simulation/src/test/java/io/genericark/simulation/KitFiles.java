@@ -1,7 +1,7 @@
 package io.genericark.simulation;
 
-import io.genericark.core.KitReport;
-import io.genericark.core.KitVersion;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitVersion;
 import io.genericark.core.node.NodeEvent;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Action;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.ActionResult.Outcome;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.resource.Action;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;

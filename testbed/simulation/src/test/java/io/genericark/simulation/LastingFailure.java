@@ -1,10 +1,10 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Candidates;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

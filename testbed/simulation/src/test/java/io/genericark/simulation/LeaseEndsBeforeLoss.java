@@ -1,7 +1,7 @@
 package io.genericark.simulation;
 
-import io.genericark.core.MembershipState;
 import io.genericark.core.node.Activity;
+import io.genericark.core.state.MembershipState;
 
 /**
  * In a cluster with a store: the lease of a node has ended when the cluster declares it lost, and the node gets none afterwards. Only

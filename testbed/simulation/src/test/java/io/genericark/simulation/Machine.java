@@ -1,12 +1,12 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.FencingMode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
-import io.genericark.core.UnprotectedServices;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.FencingMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Command;
-import io.genericark.core.Monitoring;
-import io.genericark.core.NodeMode;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.state.NodeMode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

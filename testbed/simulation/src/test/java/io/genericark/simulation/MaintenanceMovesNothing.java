@@ -1,13 +1,13 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
-import io.genericark.core.Monitoring;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

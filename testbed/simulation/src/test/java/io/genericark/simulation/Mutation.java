@@ -13,9 +13,9 @@ import static io.genericark.simulation.Fault.PAUSE_NODE;
 import static io.genericark.simulation.Fault.RESTART_DOUBTER;
 import static io.genericark.simulation.Fault.SLOW_APPLY;
 
-import io.genericark.core.FencingMode;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
+import io.genericark.core.state.FencingMode;
 import java.util.Map;
 import java.util.Set;
 

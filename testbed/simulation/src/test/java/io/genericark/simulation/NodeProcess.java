@@ -1,6 +1,5 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
@@ -11,6 +10,7 @@ import io.genericark.core.node.NodeMachine;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.ReportBatches;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayDeque;
 import java.util.List;
 

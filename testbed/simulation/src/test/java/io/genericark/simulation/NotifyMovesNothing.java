@@ -1,13 +1,13 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Failover;
-import io.genericark.core.FailoverLimits;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Hierarchy;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
-import io.genericark.core.Placement;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,6 +1,6 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Hierarchies;
+import io.genericark.core.state.Hierarchies;
 
 /**
  * At most one machine acts for a resource, and for all resources of its hierarchy. The only exception is a machine that was

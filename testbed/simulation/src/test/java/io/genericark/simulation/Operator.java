@@ -1,17 +1,17 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Command;
-import io.genericark.core.LocalRecovery;
-import io.genericark.core.Monitoring;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeMode;
-import io.genericark.core.NodeRole;
-import io.genericark.core.Phase;
-import io.genericark.core.Policy;
-import io.genericark.core.Resource;
-import io.genericark.core.Switchback;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Switchback;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
+import io.genericark.core.state.ClusterState;
 
 /** A new epoch is assigned only while a majority of the log's voters runs and is connected. */
 final class PlacedWithQuorum implements Invariant {

@@ -1,14 +1,14 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Colocation;
-import io.genericark.core.Command;
-import io.genericark.core.Failover;
-import io.genericark.core.FailoverAnswer;
-import io.genericark.core.FailoverPolicy;
-import io.genericark.core.FailoverQuestions;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.TreeSet;
 

@@ -1,10 +1,10 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Fence;
-import io.genericark.core.FencingMode;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.FencingOrder;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.FencingMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.WithoutSafeguards;
+import io.genericark.core.machine.WithoutSafeguards;
+import io.genericark.core.state.ClusterState;
 
 /** Applying the log a second time, as another replica does, gives the same state. */
 final class ReplicasAgree implements Invariant {

@@ -1,13 +1,13 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
-import io.genericark.core.DataCopy;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
-import io.genericark.core.Placement;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.DataCopy;
+import io.genericark.core.state.ClusterState;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Submission;
-import io.genericark.core.WithoutSafeguards;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.WithoutSafeguards;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.Tag;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 
 /** In a cluster that has settled, nothing runs beside what it never runs with, nor without what it runs only with. */
 final class RunsBesideWhatItMay implements Invariant {

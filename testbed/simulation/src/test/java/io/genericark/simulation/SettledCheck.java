@@ -1,16 +1,16 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Candidates;
-import io.genericark.core.ClusterNode;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.MembershipState;
-import io.genericark.core.Monitoring;
-import io.genericark.core.NodeMode;
-import io.genericark.core.NodeRole;
-import io.genericark.core.Phase;
 import io.genericark.core.Tag;
-import io.genericark.core.UnreleasedResources;
 import io.genericark.core.node.NodeView;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.UnreleasedResources;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
 import org.jspecify.annotations.Nullable;
 
 /** Whether every wanted resource works, on exactly the node that owns it, and every node has joined. */

@@ -1,13 +1,13 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Command;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
 import io.genericark.core.Safeguard;
-import io.genericark.core.StoreVote;
+import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.StoreVote;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

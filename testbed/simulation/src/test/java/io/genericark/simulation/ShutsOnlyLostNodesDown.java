@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Fences;
 import io.genericark.core.NodeId;
+import io.genericark.core.rules.Fences;
+import io.genericark.core.state.ClusterState;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Hierarchies;
 import io.genericark.core.Tag;
 import io.genericark.core.node.LocalState;
+import io.genericark.core.state.Hierarchies;
 import org.jspecify.annotations.Nullable;
 
 /** Under some seeds, one resource never answers a quickCheck, on any node: it must stop moving. */

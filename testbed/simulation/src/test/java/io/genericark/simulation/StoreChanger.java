@@ -1,7 +1,7 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Command;
-import io.genericark.core.StoreChange;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.StoreChange;
 
 /** Gives the nodes another store at bad moments, or takes it away for a while. Each node finds the new one as soon as it knows of it. */
 final class StoreChanger {

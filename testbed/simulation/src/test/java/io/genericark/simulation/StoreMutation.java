@@ -5,8 +5,8 @@ import static io.genericark.simulation.Fault.ISOLATE;
 import static io.genericark.simulation.Fault.SLOW_APPLY;
 
 import io.genericark.core.Safeguard;
-import io.genericark.core.StoreTiming;
 import io.genericark.core.Timing;
+import io.genericark.core.state.StoreTiming;
 import java.util.Map;
 
 /** The same as {@link Mutation} for the safeguards of the store's vote: two nodes, and faults between them and the store. */

@@ -1,7 +1,7 @@
 package io.genericark.simulation;
 
-import io.genericark.core.StoreTiming;
 import io.genericark.core.Timing;
+import io.genericark.core.state.StoreTiming;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
-import io.genericark.core.TimingChange;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.TimingChange;
 import java.util.List;
 
 /** Changes the cluster's timing at bad moments. All nodes agree to each timing, as soon as they know of it. */

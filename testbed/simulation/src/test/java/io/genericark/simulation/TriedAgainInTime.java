@@ -1,10 +1,10 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Phase;
-import io.genericark.core.Placement;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import java.util.HashMap;
 import java.util.Map;
 

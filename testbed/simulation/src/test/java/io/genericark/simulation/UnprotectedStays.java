@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Hierarchies;
-import io.genericark.core.Phase;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 
 /** What a node has left running is given to no other node while any of it runs there. */
 final class UnprotectedStays implements Invariant {

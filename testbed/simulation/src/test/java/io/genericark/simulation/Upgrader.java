@@ -1,8 +1,8 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Command;
-import io.genericark.core.NodeMode;
+import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.NodeMode;
 import java.util.List;
 
 /** Upgrades nodes as operators do: puts one in maintenance, stops or kills its node process, and starts it again. */

@@ -1,15 +1,15 @@
 package io.genericark.simulation;
 
-import io.genericark.core.Command;
-import io.genericark.core.FencingMode;
-import io.genericark.core.FencingSettings;
-import io.genericark.core.Hierarchies;
 import io.genericark.core.NodeId;
-import io.genericark.core.NodeRole;
 import io.genericark.core.Safeguard;
-import io.genericark.core.Submission;
 import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.FencingSettings;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeRole;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.genericark.demo.cluster;
 
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.HealthCheck;
-import io.genericark.awssim.world.HealthCheck.Protocol;
-import io.genericark.awssim.world.LoadBalancer;
 import io.genericark.awssim.world.Region;
 import io.genericark.awssim.world.SimSubnet;
-import io.genericark.awssim.world.Target;
-import io.genericark.awssim.world.TargetGroup.TargetType;
-import io.genericark.awssim.world.TargetHealth;
+import io.genericark.awssim.world.elb.HealthCheck;
+import io.genericark.awssim.world.elb.HealthCheck.Protocol;
+import io.genericark.awssim.world.elb.LoadBalancer;
+import io.genericark.awssim.world.elb.Target;
+import io.genericark.awssim.world.elb.TargetGroup.TargetType;
+import io.genericark.awssim.world.elb.TargetHealth;
 import io.genericark.core.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;

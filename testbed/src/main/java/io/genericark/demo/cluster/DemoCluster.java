@@ -2,8 +2,8 @@ package io.genericark.demo.cluster;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.NodeReport;
-import io.genericark.core.MembershipState;
 import io.genericark.core.NodeId;
+import io.genericark.core.state.MembershipState;
 import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.Signals;

@@ -1,19 +1,19 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.Direction;
+import io.genericark.awssim.model.ExternalAttachment;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.SecurityGroup;
+import io.genericark.awssim.model.Traffic;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Cidr;
 import io.genericark.awssim.world.Client;
-import io.genericark.awssim.world.Direction;
-import io.genericark.awssim.world.ExternalAttachment;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.SecurityGroup;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRegion;
 import io.genericark.awssim.world.SimSecurityGroup;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimTransitGateway;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.Traffic;
 import io.genericark.core.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.world.PacketResult;
-import io.genericark.awssim.world.ResourceId.InstanceId;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.core.NodeId;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.genericark.demo.cluster;
 
-import io.genericark.awssim.world.RecordSet;
+import io.genericark.awssim.world.route53.RecordSet;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.genericark.demo.cluster;
 
-import io.genericark.core.ClusterState;
-import io.genericark.core.Dependency;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Dependency;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Time;

@@ -1,14 +1,14 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.RouteTarget;
+import io.genericark.awssim.model.TransitRoute;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Cidr;
 import io.genericark.awssim.world.PacketResult;
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
-import io.genericark.awssim.world.RouteTarget;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRouteTable;
 import io.genericark.awssim.world.SimTransitTable;
-import io.genericark.awssim.world.TransitRoute;
 import io.genericark.core.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;

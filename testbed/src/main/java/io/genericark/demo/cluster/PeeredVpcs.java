@@ -1,17 +1,17 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.awssim.model.Traffic;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.Client;
-import io.genericark.awssim.world.HostedZone;
 import io.genericark.awssim.world.PacketResult;
-import io.genericark.awssim.world.RecordSet;
-import io.genericark.awssim.world.ResolverOperations;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRegion;
 import io.genericark.awssim.world.SimSecurityGroup;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimVpc;
-import io.genericark.awssim.world.Traffic;
+import io.genericark.awssim.world.operations.ResolverOperations;
+import io.genericark.awssim.world.route53.HostedZone;
+import io.genericark.awssim.world.route53.RecordSet;
 import io.genericark.core.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.genericark.demo.cluster;
 
-import io.genericark.awssim.world.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
+import io.genericark.awssim.model.SourceDestCheck;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimRegion;
 import io.genericark.awssim.world.SimRouteTable;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.awssim.world.SimTransitGateway;
 import io.genericark.awssim.world.SimTransitTable;
-import io.genericark.awssim.world.SourceDestCheck;
 import io.genericark.core.NodeId;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.genericark.demo.scenario;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
 import io.genericark.demo.cluster.ScenarioFailed;

@@ -1,9 +1,9 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.ResourceState;
-import io.genericark.core.ResourceStatus;
 import io.genericark.core.Tag;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.ResourceStatus;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Waiting;

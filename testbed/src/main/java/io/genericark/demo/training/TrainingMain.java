@@ -1,10 +1,10 @@
 package io.genericark.demo.training;
 
-import io.genericark.core.Command;
 import io.genericark.core.NodeId;
-import io.genericark.core.Phase;
-import io.genericark.core.Resource;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Resource;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.Timeline;

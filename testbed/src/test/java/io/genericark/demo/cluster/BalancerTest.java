@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.SimSubnet;
-import io.genericark.awssim.world.Target;
-import io.genericark.awssim.world.TargetHealth;
-import io.genericark.awssim.world.TargetHealth.Reason;
+import io.genericark.awssim.world.elb.Target;
+import io.genericark.awssim.world.elb.TargetHealth;
+import io.genericark.awssim.world.elb.TargetHealth.Reason;
 import io.genericark.core.NodeId;
 import java.time.Duration;
 import java.time.Instant;

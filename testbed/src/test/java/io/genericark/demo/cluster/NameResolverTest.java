@@ -2,7 +2,7 @@ package io.genericark.demo.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.awssim.world.RecordSet;
+import io.genericark.awssim.world.route53.RecordSet;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,11 +2,11 @@ package io.genericark.demo.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.awssim.model.Cidr;
+import io.genericark.awssim.model.ResourceId.RouteTableId;
+import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.RouteTarget;
 import io.genericark.awssim.world.AwsWorld;
-import io.genericark.awssim.world.Cidr;
-import io.genericark.awssim.world.ResourceId.RouteTableId;
-import io.genericark.awssim.world.ResourceId.TransitTableId;
-import io.genericark.awssim.world.RouteTarget;
 import io.genericark.core.NodeId;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.genericark.store.s3;
 
-import io.genericark.store.aws.Http;
+import io.genericark.http.Http;
 import java.io.IOException;
 import java.net.InetAddress;
 

@@ -1,0 +1,47 @@
+package io.genericark.awssim.model;
+
+import io.genericark.awssim.model.ResourceId.EniId;
+import io.genericark.awssim.model.ResourceId.GatewayId;
+import io.genericark.awssim.model.ResourceId.TransitGatewayId;
+import io.genericark.awssim.model.ResourceId.VpcPeeringId;
+
+/** The target of a route. AWS turns an instance target into that instance's interface, and so does this world. */
+public sealed interface RouteTarget {
+
+    /** The VPC itself: the local route that every table has. */
+    record Local() implements RouteTarget {
+        @Override
+        public String toString() {
+            return "local";
+        }
+    }
+
+    record Eni(EniId id) implements RouteTarget {
+        @Override
+        public String toString() {
+            return id.value();
+        }
+    }
+
+    /** An internet gateway. */
+    record Gateway(GatewayId id) implements RouteTarget {
+        @Override
+        public String toString() {
+            return id.value();
+        }
+    }
+
+    record VpcPeering(VpcPeeringId id) implements RouteTarget {
+        @Override
+        public String toString() {
+            return id.value();
+        }
+    }
+
+    record TransitGateway(TransitGatewayId id) implements RouteTarget {
+        @Override
+        public String toString() {
+            return id.value();
+        }
+    }
+}

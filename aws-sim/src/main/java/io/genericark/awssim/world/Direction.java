@@ -1,7 +1,0 @@
-package io.genericark.awssim.world;
-
-/** Into an interface or a subnet, or out of it. */
-public enum Direction {
-    INGRESS,
-    EGRESS
-}

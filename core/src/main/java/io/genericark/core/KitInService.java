@@ -1,4 +1,0 @@
-package io.genericark.core;
-
-/** The kit that a resource is or was last in service with; the kits of other nodes are compared with it. */
-public record KitInService(NodeId node, KitVersion kit) {}

@@ -1,8 +1,0 @@
-package io.genericark.core;
-
-/** Which obstacle to ignore when an operator asks for a certain node. */
-public enum KitOverride {
-    NOTHING,
-    /** Kits that are missing or differ there. */
-    KITS
-}

@@ -1,7 +1,0 @@
-package io.genericark.core;
-
-/** Whether {@code recover} is tried on the same node before the hierarchy moves to another. */
-public enum LocalRecovery {
-    ON,
-    OFF
-}

@@ -1,0 +1,399 @@
+package io.genericark.core.command;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.kit.KitOverride;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.DataCopy;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.FencingSettings;
+import io.genericark.core.state.NodeAddress;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.StoreTiming;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What can be written to the replicated log. Every command may arrive twice or late. So each names what it assumes
+ * (incarnation, epoch, number), and {@code ClusterMachine} ignores it when that is no longer true.
+ */
+public sealed interface Command {
+
+    /** The commands that an administrator may submit. Only nodes submit the others. */
+    sealed interface OperatorCommand extends Command {}
+
+    // ---- membership -----------------------------------------------------------------------------------------------
+
+    /**
+     * Founds a cluster in an empty log.
+     *
+     * @param epoch not less than any that an earlier formation of the cluster has given; 0 when there was none
+     * @param formatLevel every member reads this level
+     */
+    record Form(String cluster, Timing timing, SortedMap<NodeId, NodeRole> members, long epoch, int formatLevel)
+            implements Command {
+        /** The first formation, by nodes of any version. */
+        public Form(String cluster, Timing timing, SortedMap<NodeId, NodeRole> members) {
+            this(cluster, timing, members, 0, ClusterState.FIRST_FORMAT_LEVEL);
+        }
+    }
+
+    /**
+     * An operator ends a rolling upgrade: from now on the log and snapshots may have this format level, and nodes that do not read it cannot
+     * take part.
+     *
+     * @param skipped nodes that do not run, and will have the new version when they start
+     */
+    record FinishUpgrade(int formatLevel, SortedSet<NodeId> skipped) implements OperatorCommand {
+        public FinishUpgrade {
+            skipped = Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
+        }
+    }
+
+    /**
+     * A new incarnation joins, and nothing of an earlier one runs on its machine any more.
+     *
+     * @param left the exceptions, which could not be released, with the reason: the node joins but starts nothing
+     */
+    record Join(NodeId node, long incarnation, SortedMap<Tag, String> left) implements Command {
+        public Join {
+            left = Collections.unmodifiableSortedMap(new TreeMap<>(left));
+        }
+
+        public Join(NodeId node, long incarnation) {
+            this(node, incarnation, new TreeMap<>());
+        }
+    }
+
+    /** The node is stopping: it keeps what it owns until it has released it, and gets nothing new. */
+    record BeginLeave(NodeId node, long incarnation) implements Command {}
+
+    /** The node stopped cleanly; it owns nothing. */
+    record Leave(NodeId node, long incarnation) implements Command {}
+
+    /**
+     * The node is stopping and leaves its services running, without a lease. No other node starts them before this one is back, or an
+     * operator confirms that it is off.
+     */
+    record LeaveRunning(NodeId node, long incarnation) implements Command {}
+
+    /** The node holds a lease again, which covers what it had left running. */
+    record Adopt(NodeId node, long incarnation) implements Command {}
+
+    /** {@code author} has not acknowledged {@code target} for longer than its promise. */
+    record Suspect(NodeId author, long authorIncarnation, NodeId target, long targetIncarnation, long number)
+            implements Command {}
+
+    /** {@code author} withdraws its suspicion. */
+    record ClearSuspicion(NodeId author, long authorIncarnation, NodeId target, long targetIncarnation, long number)
+            implements Command {}
+
+    /** The last will of this incarnation has arrived: its process has ended, and its guard has released everything. */
+    record ReportDeath(NodeId node, long incarnation) implements Command {}
+
+    /** An operator has checked that this incarnation does not run any more; refused while another node hears it. */
+    record ConfirmLost(NodeId node, long incarnation, String by) implements OperatorCommand {}
+
+    record AddVoter(NodeId node, NodeRole role) implements Command {}
+
+    record RemoveVoter(NodeId node) implements Command {}
+
+    /** Every promise that {@code node} gave under an earlier voter set has run out. */
+    record ConfirmVoters(NodeId node, long incarnation, long version) implements Command {}
+
+    /** An operator has made an object that is to vote, or to replace the one that votes. See {@code StoreChange}. */
+    record ChooseStore(String id, String address) implements OperatorCommand {}
+
+    /**
+     * The node has looked for the object that an operator has chosen.
+     *
+     * @param objection why the node cannot use it, and what to do; empty when it can
+     */
+    record AnswerStore(NodeId node, long incarnation, String id, String objection) implements Command {}
+
+    /** The shared object {@code store} becomes a voter. The nodes tell it from an earlier one by its id. */
+    record AddStore(String store, StoreTiming timing) implements Command {}
+
+    record RemoveStore(String store) implements OperatorCommand {}
+
+    /** {@code node} has taken the vote of the store, for the time with this number. */
+    record HasVote(NodeId node, String store, long number) implements Command {}
+
+    /** {@code node} will not act by this vote any more, and will let it rest. */
+    record GivesVote(NodeId node, String store, long number) implements Command {}
+    /**
+     * An operator adds a node, or lets one stay that was being removed.
+     *
+     * @param known where the node that the operator asked reaches all others; for those whose address the state lacks
+     * @param replaces the node that is removed in exchange; null when there is none
+     */
+    record AddNode(
+            NodeId node,
+            NodeRole role,
+            NodeAddress address,
+            SortedMap<NodeId, NodeAddress> known,
+            @Nullable NodeId replaces)
+            implements OperatorCommand {
+        public AddNode {
+            known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
+        }
+    }
+
+    /** An operator removes a node for good, or does not want one any more that was being added. */
+    record RemoveNode(NodeId node) implements OperatorCommand {}
+
+    /** From now on the others reach this node there; {@code known} as for {@link AddNode}. */
+    record SetAddress(NodeId node, NodeAddress address, SortedMap<NodeId, NodeAddress> known)
+            implements OperatorCommand {
+        public SetAddress {
+            known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
+        }
+    }
+
+    /** All nodes use this timing as soon as every running one has agreed. The timing that applies now withdraws a proposal. */
+    record SetTiming(Timing timing) implements OperatorCommand {}
+
+    /**
+     * The node has checked a proposed timing.
+     *
+     * @param objection why the node cannot work with it, and what to do; empty when it can
+     */
+    record AnswerTiming(NodeId node, long incarnation, Timing timing, String objection) implements Command {}
+
+    /** How lost nodes are shut down from now on; null: they are not. */
+    record SetFencing(@Nullable FencingSettings settings) implements OperatorCommand {}
+
+    /** What the node has found when it checked whether it could shut the others down; see {@code FencingCheck}. */
+    record ReportFencing(NodeId node, long incarnation, List<Diagnostic> problems) implements Command {
+        public ReportFencing {
+            problems = List.copyOf(problems);
+        }
+    }
+
+    /** {@code by} begins the attempt with this number to shut the lost incarnation of {@code node} down. */
+    record BeginFencing(NodeId by, long byIncarnation, NodeId node, long incarnation, long number) implements Command {}
+
+    /**
+     * An attempt has ended.
+     *
+     * @param reason why it is not confirmed that the machine is off; empty when it is
+     */
+    record EndFencing(
+            NodeId by,
+            long byIncarnation,
+            NodeId node,
+            long incarnation,
+            long number,
+            Fence.Outcome outcome,
+            String reason)
+            implements Command {}
+
+    record SetMode(NodeId node, NodeMode mode) implements OperatorCommand {}
+
+    /** Where the node is, as operators call it; empty for no site. */
+    record SetSite(NodeId node, String site) implements OperatorCommand {}
+
+    /** All problems that this node finds on its machine now; an empty list means none. */
+    record ReportNode(NodeId node, long incarnation, List<Diagnostic> problems) implements Command {
+        public ReportNode {
+            problems = List.copyOf(problems);
+        }
+    }
+
+    // ---- resources ------------------------------------------------------------------------------------------------
+
+    record CreateResource(Resource resource) implements OperatorCommand {}
+
+    /** New values of parameters. A resource that runs keeps the old ones until it is restored again. */
+    record SetParameters(Tag tag, SortedMap<String, String> parameters) implements OperatorCommand {}
+
+    /** The same for the parameters of a single node, which override those of the resource there. */
+    record SetNodeParameters(Tag tag, NodeId node, SortedMap<String, String> parameters) implements OperatorCommand {}
+
+    /**
+     * Removes parameters, so that the defaults of the kit apply again.
+     *
+     * @param on the node whose own values are removed; null for the values that are the same everywhere
+     */
+    record UnsetParameters(Tag tag, @Nullable NodeId on, SortedSet<String> names) implements OperatorCommand {
+        public UnsetParameters {
+            names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
+        }
+    }
+
+    record SetPolicy(Tag tag, Policy policy) implements OperatorCommand {}
+
+    record SetFailover(Tag tag, FailoverPolicy policy) implements OperatorCommand {}
+
+    record SetColocation(Tag tag, Colocation colocation) implements OperatorCommand {}
+
+    record SetMonitoring(Tag tag, Monitoring monitoring) implements OperatorCommand {}
+
+    record DeleteResource(Tag tag) implements OperatorCommand {}
+
+    record Depend(Tag parent, Tag child) implements OperatorCommand {}
+
+    record Undepend(Tag parent, Tag child) implements OperatorCommand {}
+
+    record Extend(Tag tag, NodeId node, int priority) implements OperatorCommand {}
+
+    record Unextend(Tag tag, NodeId node) implements OperatorCommand {}
+
+    // ---- service --------------------------------------------------------------------------------------------------
+
+    /** Brings the resource and everything it needs in service, on a certain node or on the best one. */
+    record Restore(Tag tag, @Nullable NodeId on, KitOverride overlook) implements OperatorCommand {
+        public Restore(Tag tag, @Nullable NodeId on) {
+            this(tag, on, KitOverride.NOTHING);
+        }
+    }
+
+    /** Takes the resource and everything that needs it out of service. */
+    record Remove(Tag tag) implements OperatorCommand {}
+
+    record Switchover(Tag tag, NodeId to, String reason, KitOverride overlook) implements OperatorCommand {
+        public Switchover(Tag tag, NodeId to, String reason) {
+            this(tag, to, reason, KitOverride.NOTHING);
+        }
+    }
+
+    /** Releases the hierarchy and restores it on the same node, with its present parameters. */
+    record Restart(Tag tag) implements OperatorCommand {}
+
+    /** An operator has confirmed that nothing of these resources, which this node could not release, runs there any more. */
+    record ConfirmReleased(NodeId node, long incarnation, SortedSet<Tag> tags) implements OperatorCommand {
+        public ConfirmReleased {
+            tags = Collections.unmodifiableSortedSet(new TreeSet<>(tags));
+        }
+    }
+
+    /**
+     * The time declared for the release of a lost owner is over, by the clock of {@code node}.
+     *
+     * @param epoch the epoch under which that owner had the hierarchy
+     */
+    record ReleaseOver(NodeId node, long incarnation, Tag tag, NodeId owner, long epoch) implements Command {}
+
+    /** A person's answer to whether a hierarchy may fail over. */
+    record AnswerFailover(Tag tag, FailoverAnswer answer) implements OperatorCommand {}
+
+    /** Forgets where the hierarchy failed, so that those nodes are tried again. */
+    record ClearFailures(Tag tag) implements OperatorCommand {}
+
+    /**
+     * The pause of a hierarchy that failed on every node that can take it is over, by the clock of {@code node}.
+     *
+     * @param epoch the epoch of the placement that failed last
+     * @param retries the number of earlier retries
+     */
+    record TryAgain(NodeId node, long incarnation, long epoch, Tag tag, int retries) implements Command {}
+
+    /**
+     * The time for which a decision about this hierarchy waits is over, by the clock of {@code node}.
+     *
+     * @param since the log index at which it began
+     */
+    record CountdownOver(NodeId node, long incarnation, Tag tag, long since) implements Command {}
+
+    // ---- kits -----------------------------------------------------------------------------------------------------
+
+    /** The kits that this incarnation has. */
+    record ReportKits(NodeId node, long incarnation, KitReport report) implements Command {}
+
+    /**
+     * Every node in {@code to} writes these files below its scripts directory, once.
+     *
+     * @param to empty for all nodes, also those that join later
+     */
+    record PushKit(String name, NodeId from, SortedSet<NodeId> to, List<PushedFile> files) implements OperatorCommand {
+        public PushKit {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** Stops distributing a pushed kit; existing copies are kept. */
+    record UnpushKit(String name) implements OperatorCommand {}
+
+    /** All problems that a restore of the resource on this node would have, as this incarnation has found; an empty list means none. */
+    record ReportPreflight(NodeId node, long incarnation, Tag tag, List<Diagnostic> problems) implements Command {
+        public ReportPreflight {
+            problems = List.copyOf(problems);
+        }
+    }
+
+    // ---- replicated data ------------------------------------------------------------------------------------------
+
+    /** {@code node} is about to acknowledge writes that the other copies lack. It may do so only if this is accepted; see {@code DataCommands}. */
+    record OutdateData(Tag tag, NodeId node) implements OperatorCommand {}
+
+    /**
+     * An operator chooses a copy that is not current, and gives up the writes that it lacks.
+     *
+     * @param version of the copies that the operator has seen
+     */
+    record AcceptData(Tag tag, NodeId node, long version) implements OperatorCommand {}
+
+    /**
+     * The copies as the owner's kit sees them.
+     *
+     * @param version of the copies in the state that the owner had applied before the check began
+     */
+    record ReportData(
+            NodeId node, long incarnation, long epoch, Tag tag, long version, SortedMap<NodeId, DataCopy> copies)
+            implements Command {
+        public ReportData {
+            copies = Collections.unmodifiableSortedMap(new TreeMap<>(copies));
+        }
+    }
+
+    // ---- reports of the owner -------------------------------------------------------------------------------------
+
+    record Report(NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, String note)
+            implements Command {}
+
+    /** The owner runs the resource with these parameters, or would restore it with them. */
+    record ReportParameters(NodeId node, long incarnation, long epoch, Tag tag, SortedMap<String, String> parameters)
+            implements Command {
+        public ReportParameters {
+            parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+        }
+    }
+
+    /** The owner could not take the resource out of service by any means; it may still run there. */
+    record ReportBlocked(NodeId node, long incarnation, long epoch, Tag tag, String reason) implements Command {}
+
+    /** The owner cannot bring the resource in service or keep it there; local recovery is exhausted. */
+    record GiveUp(NodeId node, long incarnation, long epoch, Tag tag, Action action, String reason)
+            implements Command {}
+
+    /** Nothing of the hierarchy runs on the owner any more. */
+    record Released(NodeId node, long incarnation, long epoch, Tag tag) implements Command {}
+
+    /** The hierarchy has been in service long enough that old failures elsewhere may be forgotten. */
+    record Stable(NodeId node, long incarnation, long epoch, Tag tag) implements Command {}
+
+    /** Several reports in one log entry; see {@code BatchCommands}. */
+    record Batch(List<Command> commands) implements Command {
+        public Batch {
+            commands = List.copyOf(commands);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.genericark.core.command;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.TagRules;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.FencingSettings;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rules for commands of administrators. Checked where a command is submitted, not where it is applied: the commands in
+ * an older log were valid by the rules of their time, and every replica must keep accepting them.
+ */
+public final class CommandValidation {
+    private static final int LONGEST_SITE = 64;
+
+    private CommandValidation() {}
+
+    /** Why this command is not accepted, and what to do next; empty when it is accepted. */
+    public static Optional<Message> problem(Command command) {
+        if (!(command instanceof Command.OperatorCommand)) {
+            return Optional.of(Message.of(
+                    "{} is a command that only nodes submit; nothing was done. Next: ark --help",
+                    command.getClass().getSimpleName()));
+        }
+        if (command instanceof Command.CreateResource(Resource resource)) {
+            return problem(resource);
+        }
+        if (command instanceof Command.SetPolicy(Tag tag, Policy policy)) {
+            return policy.problem().map(Message::of);
+        }
+        if (command instanceof Command.SetNodeParameters(Tag tag, NodeId node, Map<String, String> parameters)) {
+            return unusable(parameters.values());
+        }
+        if (command instanceof Command.SetFencing(FencingSettings settings)) {
+            return settings == null ? Optional.empty() : problem(settings);
+        }
+        if (command instanceof Command.SetFailover(Tag tag, FailoverPolicy policy)) {
+            return policy.problem();
+        }
+        if (command instanceof Command.SetSite(NodeId node, String site)) {
+            return siteProblem(site);
+        }
+        return command instanceof Command.SetParameters(Tag tag, Map<String, String> parameters)
+                ? unusable(parameters.values())
+                : Optional.empty();
+    }
+
+    private static Optional<Message> siteProblem(String site) {
+        var isLine = site.equals(site.strip()) && site.chars().noneMatch(Character::isISOControl);
+        return isLine && site.length() <= LONGEST_SITE
+                ? Optional.empty()
+                : Optional.of(Message.of(
+                        "the name of a site is one line of at most {} characters, such as tokyo; nothing was changed",
+                        LONGEST_SITE));
+    }
+
+    private static Optional<Message> problem(Resource resource) {
+        var texts = Stream.concat(Stream.of(resource.parameters()), resource.nodeParameters().values().stream())
+                .flatMap(parameters -> parameters.values().stream());
+        return TagRules.problem(resource.tag())
+                .or(() -> resource.kit().isBlank()
+                        ? Optional.of(Message.of("a resource needs a kit: --kit KIT"))
+                        : Optional.empty())
+                .or(() -> unusable(Stream.concat(Stream.of(resource.id(), resource.kit()), texts)
+                        .toList()))
+                .or(() -> resource.policy().problem().map(Message::of));
+    }
+
+    private static Optional<Message> problem(FencingSettings settings) {
+        if (settings.kit().isBlank()) {
+            return Optional.of(Message.of("fencing needs a kit. Next: ark cluster set fencing KIT"));
+        }
+        if (settings.timeoutMillis() <= 0 || settings.timeoutMillis() > Policy.LONGEST_MILLIS) {
+            return Optional.of(Message.of("the timeout of fencing must be positive and at most a year"));
+        }
+        return unusable(Stream.concat(Stream.of(settings.parameters()), settings.nodeParameters().values().stream())
+                .flatMap(parameters -> parameters.values().stream())
+                .toList());
+    }
+
+    /** Programs get these texts as arguments and in their environment. */
+    private static Optional<Message> unusable(Collection<String> texts) {
+        return texts.stream().anyMatch(text -> text.indexOf('\0') >= 0)
+                ? Optional.of(Message.of(
+                        "an id or a parameter contains a null character, which cannot be passed to a program"))
+                : Optional.empty();
+    }
+}

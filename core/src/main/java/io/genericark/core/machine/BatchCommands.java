@@ -1,0 +1,41 @@
+package io.genericark.core.machine;
+
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import java.util.ArrayList;
+import java.util.function.Consumer;
+
+/**
+ * Applies a {@link Command.Batch}. Each command in it is checked and rejected on its own, as if it had come alone; only the scheduler, which
+ * visits every hierarchy, runs once for all.
+ */
+public final class BatchCommands {
+    private BatchCommands() {}
+
+    /** What nodes say about one hierarchy. These change nothing before all their checks have passed, and nothing outside of it. */
+    public static boolean includes(Command command) {
+        return command instanceof Command.Report
+                || command instanceof Command.GiveUp
+                || command instanceof Command.Released
+                || command instanceof Command.ReleaseOver
+                || command instanceof Command.TryAgain
+                || command instanceof Command.Stable;
+    }
+
+    static void apply(Command.Batch batch, Consumer<Command> dispatch) {
+        if (batch.commands().isEmpty() || !batch.commands().stream().allMatch(BatchCommands::includes)) {
+            throw RejectedException.because("a batch consists of reports about hierarchies");
+        }
+        var rejections = new ArrayList<RejectedException>();
+        for (var command : batch.commands()) {
+            try {
+                dispatch.accept(command);
+            } catch (RejectedException rejection) {
+                rejections.add(rejection);
+            }
+        }
+        if (rejections.size() == batch.commands().size()) {
+            throw rejections.getFirst();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.genericark.core.machine;
+
+import io.genericark.core.Message;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.CommandResult;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.command.Submission;
+import io.genericark.core.rules.ClusterTransaction;
+import io.genericark.core.rules.ColocationConstraints;
+import io.genericark.core.rules.Countdowns;
+import io.genericark.core.rules.DataCommands;
+import io.genericark.core.rules.FailoverQuestions;
+import io.genericark.core.rules.Fences;
+import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.NodeChanges;
+import io.genericark.core.rules.OwnerCommands;
+import io.genericark.core.rules.PendingReleases;
+import io.genericark.core.rules.PlacementRetries;
+import io.genericark.core.rules.PlacementScheduler;
+import io.genericark.core.rules.PreflightCommands;
+import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.rules.StoreCommands;
+import io.genericark.core.rules.TimingChanges;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.VoterChanges;
+import io.genericark.core.state.ClusterState;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The replicated state machine: a pure function from a state and a command to the next state and its reasons.
+ *
+ * <p>Each command is applied in this order: check what the command assumes, make its change, count suspicions
+ * ({@link Membership}), apply a timing that all nodes agreed to ({@link TimingChanges}), end the fencing of nodes that are back ({@link Fences}), remember the kits in service ({@link KitCommands}), and settle every placement
+ * ({@link PlacementScheduler}). A refused command changes nothing except the index.
+ */
+public final class ClusterMachine {
+    private ClusterMachine() {}
+
+    /**
+     * Applies one committed command.
+     *
+     * @param index its index in the log; greater than that of the state
+     */
+    public static CommandResult apply(ClusterState state, long index, Submission submission) {
+        return apply(state, index, submission, Safeguard.ALL);
+    }
+
+    /** For the simulation, which removes safeguards to see whether it finds the violation. */
+    static CommandResult apply(ClusterState state, long index, Submission submission, Set<Safeguard> safeguards) {
+        requireNext(state, index);
+        var tx = new ClusterTransaction(state, index, submission.atMillis(), safeguards);
+        try {
+            if (!state.isFormed() && !(submission.command() instanceof Command.Form)) {
+                throw RejectedException.because("the cluster is not formed yet");
+            }
+            tx.askedBy = submission.command() instanceof Command.OperatorCommand ? submission.by() : "";
+            dispatch(tx, submission.command());
+            tx.askedBy = "";
+            Membership.countSuspicions(tx);
+            TimingChanges.settle(tx);
+            NodeChanges.settle(tx);
+            StoreChanges.settle(tx);
+            Fences.settle(tx);
+            KitCommands.rememberServed(tx);
+            PlacementScheduler.settle(tx);
+            return new CommandResult(tx.state(), tx.events(), null);
+        } catch (RejectedException refused) {
+            var unchanged = new ClusterTransaction(state, index, submission.atMillis(), safeguards).state();
+            return new CommandResult(unchanged, List.of(), refused.refusal);
+        }
+    }
+
+    /**
+     * The result of a command that could not be applied because of a bug in this machine: nothing changes, and an event says so, once while
+     * it is among the events kept.
+     *
+     * @param bug its type is part of the event, its message is not: that may differ from one replica to the next
+     */
+    public static CommandResult failed(ClusterState state, long index, Submission submission, RuntimeException bug) {
+        requireNext(state, index);
+        var tx = new ClusterTransaction(state, index, submission.atMillis(), Safeguard.ALL);
+        var text = Message.of(
+                "{} changed nothing because of a bug in ark ({}). Next: report it with the log of a node",
+                submission.command().getClass().getSimpleName(),
+                bug.getClass().getSimpleName());
+        if (state.events().stream().noneMatch(e -> e.message().equals(text))) {
+            tx.say(Severity.ERROR, state.cluster(), text);
+        }
+        return new CommandResult(tx.state(), tx.events(), new Rejection(Rejection.Kind.REFUSED, text));
+    }
+
+    private static void requireNext(ClusterState state, long index) {
+        if (index <= state.index()) {
+            throw new IllegalStateException("index " + index + " was applied before; the state is at " + state.index());
+        }
+    }
+
+    private static void dispatch(ClusterTransaction tx, Command command) {
+        switch (command) {
+            case Command.Form c -> Membership.form(tx, c);
+            case Command.FinishUpgrade c -> RollingUpgrade.finish(tx, c);
+            case Command.Join c -> Membership.join(tx, c);
+            case Command.BeginLeave c -> Membership.beginLeave(tx, c);
+            case Command.Leave c -> Membership.leave(tx, c);
+            case Command.LeaveRunning c -> UnprotectedServices.leaveRunning(tx, c);
+            case Command.Adopt c -> UnprotectedServices.adopt(tx, c);
+            case Command.Suspect c -> Membership.suspect(tx, c);
+            case Command.ClearSuspicion c -> Membership.clear(tx, c);
+            case Command.ReportDeath c -> Membership.died(tx, c);
+            case Command.ConfirmLost c -> Membership.confirmLost(tx, c);
+            case Command.SetMode c -> Membership.setMode(tx, c);
+            case Command.SetSite c -> PlacementCommands.setSite(tx, c);
+            case Command.ReportNode c -> Membership.report(tx, c);
+            case Command.AddVoter c -> VoterChanges.add(tx, c);
+            case Command.RemoveVoter c -> VoterChanges.remove(tx, c);
+            case Command.ConfirmVoters c -> VoterChanges.confirm(tx, c);
+            case Command.ChooseStore c -> StoreChanges.choose(tx, c);
+            case Command.AnswerStore c -> StoreChanges.answer(tx, c);
+            case Command.AddStore c -> StoreCommands.add(tx, c);
+            case Command.RemoveStore c -> StoreCommands.remove(tx, c);
+            case Command.HasVote c -> StoreCommands.has(tx, c);
+            case Command.GivesVote c -> StoreCommands.gives(tx, c);
+            case Command.AddNode c -> NodeChanges.add(tx, c);
+            case Command.RemoveNode c -> NodeChanges.remove(tx, c);
+            case Command.SetAddress c -> NodeChanges.setAddress(tx, c);
+            case Command.SetTiming c -> TimingChanges.propose(tx, c);
+            case Command.AnswerTiming c -> TimingChanges.answer(tx, c);
+            case Command.SetFencing c -> Fences.set(tx, c);
+            case Command.ReportFencing c -> Fences.report(tx, c);
+            case Command.BeginFencing c -> Fences.begin(tx, c);
+            case Command.EndFencing c -> Fences.end(tx, c);
+            case Command.CreateResource c -> ResourceCommands.create(tx, c);
+            case Command.SetParameters c -> ParameterCommands.set(tx, c);
+            case Command.SetNodeParameters c -> ParameterCommands.set(tx, c);
+            case Command.UnsetParameters c -> ParameterCommands.unset(tx, c);
+            case Command.SetPolicy c -> ResourceCommands.setPolicy(tx, c);
+            case Command.SetFailover c -> PlacementCommands.setFailover(tx, c);
+            case Command.SetColocation c -> ColocationConstraints.set(tx, c);
+            case Command.SetMonitoring c -> ResourceCommands.setMonitoring(tx, c);
+            case Command.DeleteResource c -> ResourceCommands.delete(tx, c);
+            case Command.Depend c -> DependencyCommands.depend(tx, c);
+            case Command.Undepend c -> DependencyCommands.undepend(tx, c);
+            case Command.Extend c -> ResourceCommands.extend(tx, c);
+            case Command.Unextend c -> ResourceCommands.unextend(tx, c);
+            case Command.Restore c -> ServiceCommands.restore(tx, c);
+            case Command.Remove c -> ServiceCommands.remove(tx, c);
+            case Command.Switchover c -> ServiceCommands.switchover(tx, c);
+            case Command.Restart c -> ServiceCommands.restart(tx, c);
+            case Command.AnswerFailover c -> FailoverQuestions.answer(tx, c);
+            case Command.ClearFailures c -> ServiceCommands.clearFailures(tx, c);
+            case Command.ConfirmReleased c -> ReleaseConfirmations.confirm(tx, c);
+            case Command.ReleaseOver c -> PendingReleases.over(tx, c);
+            case Command.TryAgain c -> PlacementRetries.tryAgain(tx, c);
+            case Command.CountdownOver c -> Countdowns.over(tx, c);
+            case Command.ReportKits c -> KitCommands.report(tx, c);
+            case Command.PushKit c -> PushCommands.push(tx, c);
+            case Command.UnpushKit c -> PushCommands.unpush(tx, c);
+            case Command.ReportPreflight c -> PreflightCommands.report(tx, c);
+            case Command.OutdateData c -> DataCommands.outdate(tx, c);
+            case Command.AcceptData c -> DataCommands.accept(tx, c);
+            case Command.ReportData c -> DataCommands.report(tx, c);
+            case Command.Report c -> OwnerCommands.report(tx, c);
+            case Command.ReportParameters c -> ParameterCommands.report(tx, c);
+            case Command.ReportBlocked c -> OwnerCommands.reportBlocked(tx, c);
+            case Command.GiveUp c -> OwnerCommands.giveUp(tx, c);
+            case Command.Released c -> OwnerCommands.released(tx, c);
+            case Command.Stable c -> OwnerCommands.stable(tx, c);
+            case Command.Batch c -> BatchCommands.apply(c, each -> dispatch(tx, each));
+        }
+    }
+}

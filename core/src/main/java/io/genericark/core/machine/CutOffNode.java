@@ -1,0 +1,66 @@
+package io.genericark.core.machine;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.ColocationConstraints;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the hierarchies of a node that is cut off from its clients. The cluster still hears it, so it keeps its lease. When no other node is
+ * better off, the fault is not this node's, and nothing moves. Pure.
+ */
+public final class CutOffNode {
+    /** What such a node reports about itself. */
+    public static final String PROBLEM = "none of the hosts in ark.tcp-remote answers";
+
+    private CutOffNode() {}
+
+    /** The commands by which the node gives up what another node can take. */
+    public static List<Command> commands(ClusterState state, NodeId self, String why) {
+        var node = state.nodes().get(self);
+        if (node == null) {
+            return List.of();
+        }
+        return Hierarchies.all(state).stream()
+                .filter(hierarchy -> state.placementOf(hierarchy.key()).isOwnedBy(self, node.incarnation()))
+                .filter(hierarchy -> state.placementOf(hierarchy.key()).phase() == Phase.PLACED)
+                .filter(hierarchy -> state.nodes().values().stream()
+                        .anyMatch(other -> !other.id().equals(self) && canTake(state, hierarchy, other)))
+                .<Command>map(hierarchy -> new Command.GiveUp(
+                        self,
+                        node.incarnation(),
+                        state.placementOf(hierarchy.key()).epoch(),
+                        hierarchy.key(),
+                        Action.QUICK_CHECK,
+                        why))
+                .toList();
+    }
+
+    private static boolean canTake(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
+        return node.presence() == MembershipState.JOINED
+                && node.mode() == NodeMode.ONLINE
+                && node.suspectedBy().isEmpty()
+                && node.problems().stream().noneMatch(problem -> problem.what().equals(PROBLEM))
+                && ColocationConstraints.obstacle(state, hierarchy, node.id()) == null
+                && !state.placementOf(hierarchy.key()).failedOn().containsKey(node.id())
+                && hierarchy.members().stream()
+                        .allMatch(tag -> mayMove(state.resources().get(tag), node.id()));
+    }
+
+    private static boolean mayMove(@Nullable Resource resource, NodeId to) {
+        return resource != null
+                && resource.monitoring() == Monitoring.ON
+                && resource.priorities().containsKey(to);
+    }
+}

@@ -1,0 +1,115 @@
+package io.genericark.core.machine;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.PersistentMap;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.kit.IncarnationKitReport;
+import io.genericark.core.kit.KitInService;
+import io.genericark.core.kit.KitVersion;
+import io.genericark.core.rules.ClusterTransaction;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.Membership;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reports of nodes about their kits, and the kit that each resource was last in service with. */
+final class KitCommands {
+    /** An event names this many changes; the rest are counted. */
+    private static final int NAMED = 5;
+
+    private KitCommands() {}
+
+    static void report(ClusterTransaction tx, Command.ReportKits c) {
+        Membership.current(tx, c.node(), c.incarnation());
+        if (c.report().equals(tx.kits.reported(c.node(), c.incarnation()))) {
+            throw RejectedException.stale("{} has already reported its kits", c.node());
+        }
+        var before = tx.kits.onNodes().get(c.node());
+        tx.kits = tx.kits.with(c.node(), new IncarnationKitReport(c.incarnation(), c.report()));
+        // a new node's first report is no change, and no event
+        if (before != null) {
+            tellChanges(tx, c.node(), before.report().kits(), c.report().kits());
+        }
+    }
+
+    private static void tellChanges(
+            ClusterTransaction tx,
+            NodeId node,
+            SortedMap<String, KitVersion> before,
+            SortedMap<String, KitVersion> after) {
+        var names = new TreeMap<>(before);
+        names.putAll(after);
+        var changes = new ArrayList<Message>();
+        var missed = false;
+        for (var name : names.keySet()) {
+            if (!Objects.equals(before.get(name), after.get(name))) {
+                changes.add(change(name, before.get(name), after.get(name)));
+                missed |= !after.containsKey(name) && isUsed(tx, name, node);
+            }
+        }
+        if (missed) {
+            tx.warning(node, "{} {}", node, listed(changes));
+        } else if (!changes.isEmpty()) {
+            tx.info(node, "{} {}", node, listed(changes));
+        }
+    }
+
+    private static Message change(String name, @Nullable KitVersion before, @Nullable KitVersion after) {
+        if (after == null) {
+            return Message.of("has no kit {} any more", name);
+        }
+        return before == null
+                ? Message.of("has a new kit {}, {}", name, after.text())
+                : Message.of("has another version of kit {}: {}, before {}", name, after.text(), before.text());
+    }
+
+    private static Message listed(List<Message> changes) {
+        var listed = new ArrayList<>(changes.subList(0, Math.min(NAMED, changes.size())));
+        if (changes.size() > NAMED) {
+            listed.add(Message.of("and {} more changes", changes.size() - NAMED));
+        }
+        return Message.joined(listed);
+    }
+
+    private static boolean isUsed(ClusterTransaction tx, String name, NodeId node) {
+        return tx.resources.values().stream()
+                .anyMatch(r -> r.priorities().containsKey(node)
+                        && KitCompatibility.bare(r.kit()).equals(name));
+    }
+
+    /**
+     * Other kits are compared with the owner's kit, while it has the resource in service and after it is lost. A resource
+     * that is out of service and not wanted has no such kit: its next restore sets a new one.
+     */
+    static void rememberServed(ClusterTransaction tx) {
+        var state = tx.state();
+        var served = PersistentMap.copyOf(tx.kits.served());
+        for (var tag : tx.kits.served().keySet()) {
+            served = tx.resources.containsKey(tag) ? served : served.without(tag);
+        }
+        for (var resource : tx.resources.values()) {
+            var tag = resource.tag();
+            var placement = state.placementOf(tag);
+            var owner = placement.owner();
+            if (owner == null || !state.statusOf(tag, owner).state().inService()) {
+                if (!resource.wanted()) {
+                    served = served.without(tag);
+                }
+            } else {
+                var report = tx.kits.reported(owner, placement.incarnation());
+                var kit = report == null ? null : report.kits().get(KitCompatibility.bare(resource.kit()));
+                if (kit != null && !kit.hash().isEmpty()) {
+                    var inService = new KitInService(owner, kit);
+                    served = inService.equals(served.get(tag)) ? served : served.with(tag, inService);
+                }
+            }
+        }
+        tx.kits = tx.kits.withServed(served);
+    }
+}

@@ -1,0 +1,60 @@
+package io.genericark.core.machine;
+
+import io.genericark.core.Message;
+import io.genericark.core.Severity;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.rules.AutomaticSwitchback;
+import io.genericark.core.rules.ClusterTransaction;
+import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.state.Hierarchies;
+
+/** Changes the {@code PlacementRules}. Nothing that is in service moves because of that. */
+final class PlacementCommands {
+    private PlacementCommands() {}
+
+    static void setSite(ClusterTransaction tx, Command.SetSite c) {
+        Membership.known(tx, c.node());
+        var rules = tx.policies.rules();
+        if (rules.siteOf(c.node()).equals(c.site())) {
+            throw c.site().isEmpty()
+                    ? RejectedException.stale("{} has no site", c.node())
+                    : RejectedException.stale("{} is in site {} already", c.node(), c.site());
+        }
+        tx.policies = tx.policies.with(rules.with(c.node(), c.site()));
+        if (c.site().isEmpty()) {
+            tx.info(c.node(), "{} has no site any more", c.node());
+        } else {
+            tx.info(c.node(), "{} is in site {}", c.node(), c.site());
+        }
+        var state = tx.state();
+        for (var hierarchy : Hierarchies.all(state)) {
+            if (FailoverLimits.of(state, hierarchy) == Failover.SITE) {
+                AutomaticSwitchback.reconfigured(tx, hierarchy.key());
+            }
+        }
+    }
+
+    static void setFailover(ClusterTransaction tx, Command.SetFailover c) {
+        ResourceCommands.known(tx, c.tag());
+        var rules = tx.policies.rules();
+        if (rules.failoverOf(c.tag()).equals(c.policy())) {
+            throw RejectedException.stale("{} has this failover policy already", c.tag());
+        }
+        tx.policies = tx.policies.with(rules.with(c.tag(), c.policy()));
+        tx.info(c.tag(), "{} failover policy set", c.tag());
+        if (c.policy().rebootAfter() > 0
+                && Reboots.nodes(tx.before, Hierarchies.of(tx.before, c.tag())).size() > 1) {
+            tx.say(
+                    Severity.WARNING,
+                    c.tag(),
+                    Message.of("reboot-after has no effect while {} can run on several nodes", c.tag()));
+        }
+        if (rules.failoverOf(c.tag()).failover() != c.policy().failover()) {
+            AutomaticSwitchback.reconfigured(tx, c.tag());
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.genericark.core.machine;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.kit.KitOverride;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.DesiredState;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.AutomaticSwitchback;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.ClusterTransaction;
+import io.genericark.core.rules.FailoverLimits;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.rules.Maintenance;
+import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.Hierarchies;
+
+/** Restore, remove, restart and switchover on request, and clearing failures. */
+final class ServiceCommands {
+    private ServiceCommands() {}
+
+    static void restore(ClusterTransaction tx, Command.Restore c) {
+        ResourceCommands.known(tx, c.tag());
+        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var placement = tx.placement(hierarchy);
+        if (c.on() != null) {
+            UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
+            requireCandidate(tx, hierarchy, c.on(), c.overlook());
+            if (placement.phase() == Phase.PLACED && !c.on().equals(placement.owner())) {
+                throw RejectedException.because(
+                        "{} is on {}; to move it: ark switchover {} --to {}",
+                        c.tag(),
+                        placement.owner(),
+                        c.tag(),
+                        c.on());
+            }
+        }
+        for (var tag : Hierarchies.withDescendants(tx.state(), c.tag())) {
+            tx.resource(ResourceCommands.known(tx, tag).with(DesiredState.IN_SERVICE));
+        }
+        tx.asked.addAll(hierarchy.members());
+        FailoverLimits.requested(tx, hierarchy);
+        var undecided = placement.phase() == Phase.OUT ? placement.preferring(null, placement.cause()) : placement;
+        var fresh = askedAnew(undecided, Message.of("restore of {} requested", c.tag()));
+        if (c.on() == null) {
+            tx.placement(hierarchy, fresh);
+            tx.info(c.tag(), "restore of {} requested", c.tag());
+        } else {
+            tx.placement(hierarchy, fresh.preferring(c.on(), Message.of("restore on {} requested", c.on())));
+            AutomaticSwitchback.chosen(tx, hierarchy, c.on());
+            tx.info(c.tag(), "restore of {} requested on {}", c.tag(), c.on());
+        }
+        ReleaseConfirmations.asked(tx, hierarchy);
+    }
+
+    static void remove(ClusterTransaction tx, Command.Remove c) {
+        ResourceCommands.known(tx, c.tag());
+        for (var tag : Hierarchies.withAncestors(tx.state(), c.tag())) {
+            tx.resource(ResourceCommands.known(tx, tag).with(DesiredState.OUT_OF_SERVICE));
+        }
+        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        ReleaseConfirmations.asked(tx, hierarchy);
+        tx.info(c.tag(), "remove of {} requested{}", c.tag(), UnprotectedServices.untilBack(tx.placement(hierarchy)));
+    }
+
+    static void switchover(ClusterTransaction tx, Command.Switchover c) {
+        ResourceCommands.known(tx, c.tag());
+        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
+        requireCandidate(tx, hierarchy, c.to(), c.overlook());
+        var placement = tx.placement(hierarchy);
+        if (placement.phase() == Phase.OUT) {
+            throw RejectedException.because(
+                    "{} is not in service; start it there: ark restore {} --on {}", c.tag(), c.tag(), c.to());
+        }
+        if (placement.phase() == Phase.PLACED && c.to().equals(placement.owner())) {
+            throw RejectedException.stale("{} is on {} already", c.tag(), c.to());
+        }
+        var why = c.reason().isBlank()
+                ? Message.of("switchover to {} requested", c.to())
+                : Message.of("switchover to {} requested: {}", c.to(), c.reason());
+        tx.placement(hierarchy, placement.cleared(c.to()).releasing(c.to(), why, tx.atMillis));
+        AutomaticSwitchback.chosen(tx, hierarchy, c.to());
+        FailoverLimits.requested(tx, hierarchy);
+        ReleaseConfirmations.asked(tx, hierarchy);
+        tx.info(c.tag(), "{}: {}", c.tag(), why);
+    }
+
+    /** Its owner gets the hierarchy again after the release, unless it can no longer take it then. */
+    static void restart(ClusterTransaction tx, Command.Restart c) {
+        ResourceCommands.known(tx, c.tag());
+        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
+        var placement = tx.placement(hierarchy);
+        var owner = placement.owner();
+        if (owner == null) {
+            throw RejectedException.because("{} is not in service; start it: ark restore {}", c.tag(), c.tag());
+        }
+        if (placement.phase() == Phase.RELEASING) {
+            throw RejectedException.because(
+                    "{} is being stopped on {} already: {}. Next: ark why {}",
+                    c.tag(),
+                    owner,
+                    placement.cause(),
+                    c.tag());
+        }
+        var inability = Maintenance.inability(tx.state(), hierarchy, owner);
+        if (inability != null) {
+            throw RejectedException.because(
+                    "{} could not start {} again: {}. Next: ark switchover {} --to NODE",
+                    owner,
+                    c.tag(),
+                    inability,
+                    c.tag());
+        }
+        var why = Message.of("restart on {} requested", owner);
+        tx.placement(hierarchy, placement.cleared(owner).releasing(owner, why, tx.atMillis));
+        ReleaseConfirmations.asked(tx, hierarchy);
+        tx.info(c.tag(), "{}: {}", c.tag(), why);
+    }
+
+    static void clearFailures(ClusterTransaction tx, Command.ClearFailures c) {
+        ResourceCommands.known(tx, c.tag());
+        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        tx.asked.addAll(hierarchy.members());
+        tx.placement(hierarchy, p -> askedAnew(p, Message.of("failures were cleared")));
+        ReleaseConfirmations.asked(tx, hierarchy);
+        tx.info(c.tag(), "failures of {} forgotten", c.tag());
+    }
+
+    private static Placement askedAnew(Placement placement, Message why) {
+        var fresh = placement.forgetting();
+        var undecided =
+                (placement.phase() == Phase.OUT || placement.phase() == Phase.RELEASING) && placement.next() == null;
+        return undecided ? fresh.because(why) : fresh;
+    }
+
+    private static void requireCandidate(
+            ClusterTransaction tx, Hierarchy hierarchy, NodeId node, KitOverride overlook) {
+        Membership.known(tx, node);
+        var inability = Candidates.inability(tx.state(), hierarchy, node);
+        if (inability != null) {
+            throw RejectedException.because("{} cannot take it: {}", node, inability);
+        }
+        var kits = KitCompatibility.of(tx.state(), hierarchy, node);
+        if (kits.fit() != KitCompatibility.Fit.FITS && overlook != KitOverride.KITS) {
+            throw RejectedException.because(
+                    "{} should not take it: {}. Next: {}; to override, use --force",
+                    node,
+                    kits.problem(),
+                    kits.remedy());
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.genericark.core.placement;
+
+import io.genericark.core.Tag;
+import java.util.Collections;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Beside which other hierarchies a resource may run. The others are named by any of their resources, and are not affected.
+ *
+ * @param avoid it takes another node if there is one
+ * @param neverWith it leaves the node when one of them comes
+ * @param onlyWith it runs only on the node that has all of them, and follows them
+ */
+public record Colocation(SortedSet<Tag> avoid, SortedSet<Tag> neverWith, SortedSet<Tag> onlyWith) {
+    public static final Colocation ANY = new Colocation(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+
+    public Colocation {
+        avoid = Collections.unmodifiableSortedSet(new TreeSet<>(avoid));
+        neverWith = Collections.unmodifiableSortedSet(new TreeSet<>(neverWith));
+        onlyWith = Collections.unmodifiableSortedSet(new TreeSet<>(onlyWith));
+    }
+
+    public Colocation avoiding(SortedSet<Tag> others) {
+        return new Colocation(others, neverWith, onlyWith);
+    }
+
+    public Colocation neverWith(SortedSet<Tag> others) {
+        return new Colocation(avoid, others, onlyWith);
+    }
+
+    public Colocation onlyWith(SortedSet<Tag> others) {
+        return new Colocation(avoid, neverWith, others);
+    }
+
+    /** Everything that it names. */
+    public SortedSet<Tag> others() {
+        var all = new TreeSet<>(avoid);
+        all.addAll(neverWith);
+        all.addAll(onlyWith);
+        return all;
+    }
+
+    /** What both have. */
+    public Colocation common(Colocation other) {
+        return new Colocation(
+                common(avoid, other.avoid), common(neverWith, other.neverWith), common(onlyWith, other.onlyWith));
+    }
+
+    /** Without what does not exist any more. */
+    Colocation among(Set<Tag> existing) {
+        return new Colocation(common(avoid, existing), common(neverWith, existing), common(onlyWith, existing));
+    }
+
+    private static SortedSet<Tag> common(SortedSet<Tag> named, Set<Tag> existing) {
+        var common = new TreeSet<>(named);
+        common.retainAll(existing);
+        return common;
+    }
+}

@@ -1,0 +1,61 @@
+package io.genericark.core.placement;
+
+import io.genericark.core.Message;
+import io.genericark.core.resource.Policy;
+import java.util.Optional;
+
+/**
+ * What a hierarchy does without being asked to.
+ *
+ * @param failover where it moves; of several resources in a hierarchy, the strictest counts
+ * @param switchbackDelayMillis how long a better node must have been back before an automatic switchback; 0 for not at all. As with
+ *     {@link Policy#switchback}, the first root of the hierarchy counts
+ * @param answerMillis how long a person has to approve a failover; 0 for no limit
+ * @param unanswered the answer after that time
+ * @param rebootAfter after how many failed retries the machine reboots, if the hierarchy can run on no other; 0 for never. See {@code Reboots}
+ */
+public record FailoverPolicy(
+        Failover failover, long switchbackDelayMillis, long answerMillis, FailoverAnswer unanswered, int rebootAfter) {
+
+    /** That many retries take more than half a day. */
+    public static final int MOST_RETRIES = 100;
+
+    public static final FailoverPolicy DEFAULT =
+            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE, 0);
+
+    public FailoverPolicy with(Failover next) {
+        return new FailoverPolicy(next, switchbackDelayMillis, answerMillis, unanswered, rebootAfter);
+    }
+
+    public FailoverPolicy withSwitchbackDelayMillis(long next) {
+        return new FailoverPolicy(failover, next, answerMillis, unanswered, rebootAfter);
+    }
+
+    public FailoverPolicy withAnswerMillis(long next) {
+        return new FailoverPolicy(failover, switchbackDelayMillis, next, unanswered, rebootAfter);
+    }
+
+    public FailoverPolicy with(FailoverAnswer next) {
+        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, next, rebootAfter);
+    }
+
+    public FailoverPolicy withRebootAfter(int next) {
+        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, unanswered, next);
+    }
+
+    /** Why an administrator may not set this policy; empty when it is valid. */
+    public Optional<Message> problem() {
+        if (rebootAfter < 0 || rebootAfter > MOST_RETRIES) {
+            return Optional.of(Message.of(
+                    "the failover policy is out of bounds: a reboot follows at most {} retries", MOST_RETRIES));
+        }
+        return isBounded(switchbackDelayMillis) && isBounded(answerMillis)
+                ? Optional.empty()
+                : Optional.of(Message.of(
+                        "the failover policy is out of bounds: its times are from 0 to {} ms", Policy.LONGEST_MILLIS));
+    }
+
+    private static boolean isBounded(long millis) {
+        return 0 <= millis && millis <= Policy.LONGEST_MILLIS;
+    }
+}

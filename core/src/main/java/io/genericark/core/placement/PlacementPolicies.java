@@ -1,0 +1,50 @@
+package io.genericark.core.placement;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The placement rules with what must be remembered to keep them.
+ *
+ * @param homes the node that last had each resource whose hierarchy does not move freely
+ * @param requested those that an operator has asked to start or move: they move freely until they are in service
+ * @param rejected those whose failover a person has rejected, until they are in service
+ * @param countdowns decisions that wait until a time is over, by the least tag of their hierarchy
+ */
+public record PlacementPolicies(
+        PlacementRules rules,
+        SortedMap<Tag, NodeId> homes,
+        SortedSet<Tag> requested,
+        SortedSet<Tag> rejected,
+        SortedMap<Tag, Countdown> countdowns) {
+    public static final PlacementPolicies NONE = new PlacementPolicies(
+            PlacementRules.NONE, new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+
+    public PlacementPolicies {
+        homes = Collections.unmodifiableSortedMap(new TreeMap<>(homes));
+        requested = Collections.unmodifiableSortedSet(new TreeSet<>(requested));
+        rejected = Collections.unmodifiableSortedSet(new TreeSet<>(rejected));
+        countdowns = Collections.unmodifiableSortedMap(new TreeMap<>(countdowns));
+    }
+
+    public PlacementPolicies with(PlacementRules next) {
+        return new PlacementPolicies(next, homes, requested, rejected, countdowns);
+    }
+
+    public PlacementPolicies requesting(SortedSet<Tag> tags) {
+        var more = new TreeSet<>(requested);
+        more.addAll(tags);
+        return new PlacementPolicies(rules, homes, more, rejected, countdowns);
+    }
+
+    public PlacementPolicies rejecting(SortedSet<Tag> tags) {
+        var more = new TreeSet<>(rejected);
+        more.addAll(tags);
+        return new PlacementPolicies(rules, homes, requested, more, countdowns);
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * Where a hierarchy runs and where it may run. Values only: {@code rules.PlacementScheduler} decides. Read first:
+ * {@link Placement}.
+ */
+@org.jspecify.annotations.NullMarked
+package io.genericark.core.placement;

@@ -1,0 +1,21 @@
+package io.genericark.core.resource;
+
+/** What a kit can do with a resource. */
+public enum Action {
+    RESTORE("restore"),
+    REMOVE("remove"),
+    QUICK_CHECK("quickCheck"),
+    RECOVER("recover"),
+    DEEP_CHECK("deepCheck");
+
+    private final String word;
+
+    Action(String word) {
+        this.word = word;
+    }
+
+    /** The name of the action in the kit contract. */
+    public String word() {
+        return word;
+    }
+}

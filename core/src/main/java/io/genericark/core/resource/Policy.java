@@ -1,0 +1,207 @@
+package io.genericark.core.resource;
+
+import io.genericark.core.Timing;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/**
+ * How a resource is monitored, and how long its actions may take. All times are in milliseconds.
+ *
+ * @param failuresToAct how many quickChecks in a row must fail before the node reacts
+ * @param kitMismatch whether it moves to a node whose kit differs
+ * @param releaseMillis from the end of a lease until nothing of the resource acts any more; 0 for the fence budget
+ * @param unansweredToAct how many quickChecks in a row the service must leave unanswered before the node reacts; 0 for never
+ * @param deepCheckMillis from one deepCheck to the next; 0 for none
+ */
+public record Policy(
+        long checkIntervalMillis,
+        int failuresToAct,
+        long restoreTimeoutMillis,
+        long removeTimeoutMillis,
+        long checkTimeoutMillis,
+        long recoverTimeoutMillis,
+        LocalRecovery localRecovery,
+        Switchback switchback,
+        KitMismatch kitMismatch,
+        long releaseMillis,
+        int unansweredToAct,
+        long deepCheckMillis) {
+    /** A longer time is as good as never, and would not fit into the nanoseconds of a clock. */
+    public static final long LONGEST_MILLIS = 366 * 86_400_000L;
+
+    /** The next node waits for as long as a release may take, so that time has a limit. */
+    public static final long LONGEST_RELEASE_MILLIS = 600_000;
+
+    /** One unanswered quickCheck may be chance. */
+    public static final int UNANSWERED_TO_ACT = 3;
+
+    public static final Policy DEFAULT =
+            new Policy(10_000, 1, 60_000, 30_000, 15_000, 60_000, LocalRecovery.ON, Switchback.INTELLIGENT);
+
+    /** A policy that avoids nodes whose kit differs, and releases within the fence budget. */
+    public Policy(
+            long checkIntervalMillis,
+            int failuresToAct,
+            long restoreTimeoutMillis,
+            long removeTimeoutMillis,
+            long checkTimeoutMillis,
+            long recoverTimeoutMillis,
+            LocalRecovery localRecovery,
+            Switchback switchback) {
+        this(
+                checkIntervalMillis,
+                failuresToAct,
+                restoreTimeoutMillis,
+                removeTimeoutMillis,
+                checkTimeoutMillis,
+                recoverTimeoutMillis,
+                localRecovery,
+                switchback,
+                KitMismatch.AVOID,
+                0,
+                UNANSWERED_TO_ACT,
+                0);
+    }
+
+    public Policy withCheckIntervalMillis(long next) {
+        return copy(draft -> draft.checkIntervalMillis = next);
+    }
+
+    public Policy withFailuresToAct(int next) {
+        return copy(draft -> draft.failuresToAct = next);
+    }
+
+    public Policy withRestoreTimeoutMillis(long next) {
+        return copy(draft -> draft.restoreTimeoutMillis = next);
+    }
+
+    public Policy withRemoveTimeoutMillis(long next) {
+        return copy(draft -> draft.removeTimeoutMillis = next);
+    }
+
+    public Policy withCheckTimeoutMillis(long next) {
+        return copy(draft -> draft.checkTimeoutMillis = next);
+    }
+
+    public Policy withRecoverTimeoutMillis(long next) {
+        return copy(draft -> draft.recoverTimeoutMillis = next);
+    }
+
+    public Policy with(LocalRecovery next) {
+        return copy(draft -> draft.localRecovery = next);
+    }
+
+    public Policy with(Switchback next) {
+        return copy(draft -> draft.switchback = next);
+    }
+
+    public Policy with(KitMismatch next) {
+        return copy(draft -> draft.kitMismatch = next);
+    }
+
+    public Policy withReleaseMillis(long next) {
+        return copy(draft -> draft.releaseMillis = next);
+    }
+
+    public Policy withUnansweredToAct(int next) {
+        return copy(draft -> draft.unansweredToAct = next);
+    }
+
+    public Policy withDeepCheckMillis(long next) {
+        return copy(draft -> draft.deepCheckMillis = next);
+    }
+
+    private Policy copy(Consumer<Draft> change) {
+        var draft = new Draft(this);
+        change.accept(draft);
+        return new Policy(
+                draft.checkIntervalMillis,
+                draft.failuresToAct,
+                draft.restoreTimeoutMillis,
+                draft.removeTimeoutMillis,
+                draft.checkTimeoutMillis,
+                draft.recoverTimeoutMillis,
+                draft.localRecovery,
+                draft.switchback,
+                draft.kitMismatch,
+                draft.releaseMillis,
+                draft.unansweredToAct,
+                draft.deepCheckMillis);
+    }
+
+    /** The components of a policy while one of them is replaced. */
+    private static final class Draft {
+        long checkIntervalMillis;
+        int failuresToAct;
+        long restoreTimeoutMillis;
+        long removeTimeoutMillis;
+        long checkTimeoutMillis;
+        long recoverTimeoutMillis;
+        LocalRecovery localRecovery;
+        Switchback switchback;
+        KitMismatch kitMismatch;
+        long releaseMillis;
+        int unansweredToAct;
+        long deepCheckMillis;
+
+        Draft(Policy from) {
+            checkIntervalMillis = from.checkIntervalMillis;
+            failuresToAct = from.failuresToAct;
+            restoreTimeoutMillis = from.restoreTimeoutMillis;
+            removeTimeoutMillis = from.removeTimeoutMillis;
+            checkTimeoutMillis = from.checkTimeoutMillis;
+            recoverTimeoutMillis = from.recoverTimeoutMillis;
+            localRecovery = from.localRecovery;
+            switchback = from.switchback;
+            kitMismatch = from.kitMismatch;
+            releaseMillis = from.releaseMillis;
+            unansweredToAct = from.unansweredToAct;
+            deepCheckMillis = from.deepCheckMillis;
+        }
+    }
+
+    /** Why an administrator may not set this policy; empty when it is valid. A stored policy may be invalid all the same. */
+    public Optional<String> problem() {
+        var isBounded = LongStream.of(
+                        checkIntervalMillis,
+                        restoreTimeoutMillis,
+                        removeTimeoutMillis,
+                        checkTimeoutMillis,
+                        recoverTimeoutMillis)
+                .allMatch(millis -> 1 <= millis && millis <= LONGEST_MILLIS);
+        return isBounded
+                        && failuresToAct >= 1
+                        && unansweredToAct >= 0
+                        && 0 <= deepCheckMillis
+                        && deepCheckMillis <= LONGEST_MILLIS
+                ? Optional.empty()
+                : Optional.of("the policy is out of bounds: its times are from 1 ms to " + LONGEST_MILLIS
+                        + " ms, failures at least 1, and unanswered at least 0");
+    }
+
+    /** How long this action may take; never more than a clock can hold, whatever is stored. */
+    public long timeoutMillis(Action action) {
+        return bounded(
+                switch (action) {
+                    case RESTORE, DEEP_CHECK -> restoreTimeoutMillis;
+                    case REMOVE -> removeTimeoutMillis;
+                    case QUICK_CHECK -> checkTimeoutMillis;
+                    case RECOVER -> recoverTimeoutMillis;
+                });
+    }
+
+    /** From one quickCheck to the next; never more than a clock can hold, whatever is stored. */
+    public long intervalMillis() {
+        return bounded(checkIntervalMillis);
+    }
+
+    private static long bounded(long millis) {
+        return Math.clamp(millis, 1, LONGEST_MILLIS);
+    }
+
+    /** How long a release may take in a cluster with this timing: at least the fence budget, which the next node waits for anyway. */
+    public long releaseMillis(Timing timing) {
+        return Math.max(releaseMillis, timing.fenceMillis());
+    }
+}

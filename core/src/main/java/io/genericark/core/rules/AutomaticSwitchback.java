@@ -1,0 +1,117 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Switchback;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Moves a hierarchy with {@link Switchback#AUTOMATIC} back to a node of better priority, but never against an operator.
+ *
+ * <pre>
+ * the better node                                                       the hierarchy
+ * joins again, or is online again after standby                         moves back
+ * its failures are cleared, or its kits fit again                       moves back
+ * an operator has chosen the present owner                              stays until that node has left and joined again,
+ * is better only since a change of policy, priorities or dependencies   or was in standby
+ * </pre>
+ *
+ * The placement names the incarnations that were not chosen ({@code Placement.declined}), so no clock is needed.
+ */
+public final class AutomaticSwitchback {
+    private AutomaticSwitchback() {}
+
+    /** The node to move back to; empty when the hierarchy stays. */
+    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        var root = tx.resources.get(hierarchy.name());
+        if (root == null || root.policy().switchback() != Switchback.AUTOMATIC) {
+            return Optional.empty();
+        }
+        var state = tx.state();
+        var placement = tx.placement(hierarchy);
+        var avoided = new TreeMap<>(placement.failedOn());
+        placement.declined().keySet().forEach(n -> avoided.put(n, Message.of("not chosen by an operator")));
+        return PlacementScheduler.best(tx, hierarchy, placement.withFailures(avoided))
+                .filter(n -> isKnownToFit(tx, hierarchy, n))
+                .filter(n -> Candidates.priority(state, hierarchy, n) < Candidates.priority(state, hierarchy, owner));
+    }
+
+    /** A hierarchy that need not move does not move to a node whose kits differ or have not been compared yet. */
+    private static boolean isKnownToFit(ClusterTransaction tx, Hierarchy hierarchy, NodeId node) {
+        var known = tx.kits.reported(node, tx.node(node).incarnation()) != null
+                || hierarchy.members().stream().noneMatch(tx.kits.served()::containsKey);
+        return known && KitCompatibility.of(tx.state(), hierarchy, node).fit() == KitCompatibility.Fit.FITS;
+    }
+
+    /** An operator has chosen this node, and so none of the others. */
+    public static void chosen(ClusterTransaction tx, Hierarchy hierarchy, NodeId node) {
+        var others = new TreeMap<NodeId, Long>();
+        tx.nodes.values().stream().filter(n -> !n.id().equals(node)).forEach(n -> others.put(n.id(), n.incarnation()));
+        decline(tx, hierarchy, others);
+    }
+
+    /** A change of the configuration moves nothing by itself: better nodes that could take the hierarchy now are declined. */
+    public static void reconfigured(ClusterTransaction tx, Tag tag) {
+        var state = tx.state();
+        var hierarchy = Hierarchies.of(state, tag);
+        var placement = tx.placement(hierarchy);
+        var owner = placement.owner();
+        if (owner == null || !state.anyWanted(hierarchy)) {
+            return;
+        }
+        var better = tx.nodes.values().stream()
+                .filter(n -> !placement.failedOn().containsKey(n.id()))
+                .filter(n -> Candidates.obstacle(state, hierarchy, n.id()) == null)
+                .filter(n ->
+                        Candidates.priority(state, hierarchy, n.id()) < Candidates.priority(state, hierarchy, owner))
+                .sorted(Comparator.comparingInt(n -> Candidates.priority(state, hierarchy, n.id())))
+                .toList();
+        var declined = new TreeMap<>(placement.declined());
+        better.forEach(n -> declined.put(n.id(), n.incarnation()));
+        decline(tx, hierarchy, declined);
+        var name = hierarchy.name();
+        var root = state.resources().get(name);
+        if (!better.isEmpty() && root != null && root.policy().switchback() == Switchback.AUTOMATIC) {
+            var first = better.getFirst().id();
+            tx.info(
+                    name,
+                    "{} stays on {}, although {} has a better priority. Next, to move it: ark switchover {} --to {}",
+                    name,
+                    owner,
+                    first,
+                    name,
+                    first);
+        }
+    }
+
+    private static void decline(ClusterTransaction tx, Hierarchy hierarchy, SortedMap<NodeId, Long> nodes) {
+        if (tx.keeps(Safeguard.OPERATOR_BEFORE_SWITCHBACK)) {
+            tx.placement(hierarchy, p -> p.declining(nodes));
+        }
+    }
+
+    /** A node that has left, is lost, or is in standby counts as returned afterwards. */
+    static void forgetReturned(ClusterTransaction tx) {
+        tx.placements = tx.placements.mapped(placement -> {
+            if (placement.declined().isEmpty()) {
+                return placement;
+            }
+            var standing = new TreeMap<>(placement.declined());
+            standing.entrySet().removeIf(e -> !isStillThere(tx, e.getKey(), e.getValue()));
+            return standing.equals(placement.declined()) ? placement : placement.declining(standing);
+        });
+    }
+
+    private static boolean isStillThere(ClusterTransaction tx, NodeId id, long incarnation) {
+        var node = tx.nodes.get(id);
+        return node != null && node.isCurrent(incarnation) && node.mode() != NodeMode.STANDBY;
+    }
+}

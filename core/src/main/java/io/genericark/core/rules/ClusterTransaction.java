@@ -1,0 +1,245 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.PersistentMap;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.SortedMaps;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.kit.ClusterKits;
+import io.genericark.core.placement.Countdown;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.PlacementPolicies;
+import io.genericark.core.resource.DataCopies;
+import io.genericark.core.resource.Dependency;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Preflights;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.ResourceStatus;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.ClusterStore;
+import io.genericark.core.state.Fencing;
+import io.genericark.core.state.Reconfiguration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The next cluster state while one command is applied to it. Lives inside one call of {@code ClusterMachine}. */
+public final class ClusterTransaction {
+    public final ClusterState before;
+    public final long index;
+    public final long atMillis;
+    private final Set<Safeguard> safeguards;
+    public String cluster;
+    Timing timing;
+    public long epoch;
+    long votersVersion;
+    final SortedSet<NodeId> votersConfirmed;
+    public final SortedMap<NodeId, ClusterNode> nodes;
+    public PersistentMap<Tag, Resource> resources;
+    private SortedSet<Dependency> dependencies;
+    public PersistentMap<Tag, Placement> placements;
+    PersistentMap<Tag, SortedMap<NodeId, ResourceStatus>> states;
+    PersistentMap<Tag, DataCopies> data;
+    public ClusterKits kits;
+    Preflights preflights;
+    public Reconfiguration reconfiguration;
+    public int formatLevel;
+    public PlacementPolicies policies;
+
+    public @Nullable ClusterStore store;
+
+    @Nullable
+    Fencing fencing;
+
+    /** Resources that an operator has just asked for. If they cannot be placed, an event says so every time. */
+    public final SortedSet<Tag> asked = new TreeSet<>();
+
+    /** Nodes that do not run, as confirmed by an operator or a fence device. */
+    final SortedSet<NodeId> surelyOff = new TreeSet<>();
+
+    /** Nodes whose guard has reported the end of all releases. */
+    final SortedSet<NodeId> released = new TreeSet<>();
+
+    /** Hierarchies for which the time of their {@link Countdown} is over. */
+    final SortedSet<Tag> due = new TreeSet<>();
+
+    /** The countdowns that go on after this command. */
+    final SortedMap<Tag, Countdown> countdowns = new TreeMap<>();
+
+    /** The administrator whose command is being applied; empty for commands of nodes, and for what follows from a command. */
+    public String askedBy = "";
+
+    private final List<ClusterEvent> events = new ArrayList<>();
+
+    /** The events that the state keeps, with the first {@link #eventsInNewest} of this command: the state is asked for often. */
+    private List<ClusterEvent> newest;
+
+    private int eventsInNewest;
+
+    public ClusterTransaction(ClusterState before, long index, long atMillis, Set<Safeguard> safeguards) {
+        this.before = before;
+        this.safeguards = safeguards;
+        this.index = index;
+        this.atMillis = atMillis;
+        cluster = before.cluster();
+        timing = before.timing();
+        epoch = before.epoch();
+        votersVersion = before.votersVersion();
+        votersConfirmed = new TreeSet<>(before.votersConfirmed());
+        nodes = new TreeMap<>(before.nodes());
+        resources = PersistentMap.copyOf(before.resources());
+        dependencies = before.dependencies();
+        placements = PersistentMap.copyOf(before.placements());
+        states = PersistentMap.copyOf(before.states());
+        data = PersistentMap.copyOf(before.data());
+        kits = before.kits();
+        preflights = before.preflights();
+        store = before.store();
+        fencing = before.fencing();
+        reconfiguration = before.reconfiguration();
+        formatLevel = before.formatLevel();
+        policies = before.policies();
+        newest = before.events();
+    }
+
+    /** The state with all changes so far. */
+    public ClusterState state() {
+        return new ClusterState(
+                cluster,
+                timing,
+                index,
+                epoch,
+                votersVersion,
+                votersConfirmed,
+                nodes,
+                resources,
+                dependencies,
+                placements,
+                states,
+                kits,
+                preflights,
+                reconfiguration,
+                policies,
+                newestEvents(),
+                store,
+                formatLevel,
+                fencing,
+                data);
+    }
+
+    /** The number of voters that form a majority now. */
+    int majority() {
+        return ClusterState.majority(nodes.size(), store);
+    }
+
+    private List<ClusterEvent> newestEvents() {
+        if (eventsInNewest < events.size()) {
+            var all = new ArrayList<>(newest);
+            all.addAll(events.subList(eventsInNewest, events.size()));
+            newest = List.copyOf(all.subList(Math.max(0, all.size() - ClusterState.EVENTS_KEPT), all.size()));
+            eventsInNewest = events.size();
+        }
+        return newest;
+    }
+
+    public boolean keeps(Safeguard safeguard) {
+        return safeguards.contains(safeguard);
+    }
+
+    public List<ClusterEvent> events() {
+        return events;
+    }
+
+    ClusterNode node(NodeId id) {
+        var found = nodes.get(id);
+        if (found == null) {
+            throw new IllegalStateException("no such node: " + id);
+        }
+        return found;
+    }
+
+    void node(ClusterNode next) {
+        nodes.put(next.id(), next);
+    }
+
+    public void resource(Resource next) {
+        resources = resources.with(next.tag(), next);
+    }
+
+    public void depend(Dependency dependency) {
+        var all = new TreeSet<>(dependencies);
+        all.add(dependency);
+        dependencies = all;
+    }
+
+    /** False when there is no such dependency. */
+    public boolean undepend(Dependency dependency) {
+        var all = new TreeSet<>(dependencies);
+        var was = all.remove(dependency);
+        dependencies = all;
+        return was;
+    }
+
+    public Placement placement(Hierarchy hierarchy) {
+        return placements.getOrDefault(hierarchy.key(), Placement.NONE);
+    }
+
+    public void placement(Hierarchy hierarchy, Placement next) {
+        placements = placements.with(hierarchy.key(), next);
+    }
+
+    public void placement(Hierarchy hierarchy, UnaryOperator<Placement> change) {
+        placement(hierarchy, change.apply(placement(hierarchy)));
+    }
+
+    void status(Tag tag, NodeId node, ResourceState state, String note) {
+        status(tag, node, state, note, atMillis);
+    }
+
+    void status(Tag tag, NodeId node, ResourceState state, String note, long sinceMillis) {
+        states = states.with(
+                tag,
+                SortedMaps.with(
+                        states.getOrDefault(tag, new TreeMap<>()),
+                        node,
+                        new ResourceStatus(state, note, epoch, sinceMillis)));
+    }
+
+    /** What the node left running stays as it was last reported. */
+    void forgetStatuses(NodeId node) {
+        var state = state();
+        for (var tag : state.states().keySet()) {
+            if (!UnprotectedServices.isOn(state.placementOf(tag), node)) {
+                states = states.with(tag, SortedMaps.without(states.getOrDefault(tag, new TreeMap<>()), node));
+            }
+        }
+    }
+
+    public void info(Object subject, String template, @Nullable Object... values) {
+        say(Severity.INFO, subject, Message.of(template, values));
+    }
+
+    public void warning(Object subject, String template, @Nullable Object... values) {
+        say(Severity.WARNING, subject, Message.of(template, values));
+    }
+
+    void error(Object subject, String template, @Nullable Object... values) {
+        say(Severity.ERROR, subject, Message.of(template, values));
+    }
+
+    public void say(Severity severity, Object subject, Message message) {
+        events.add(new ClusterEvent(index, atMillis, severity, subject.toString(), message, askedBy));
+    }
+}

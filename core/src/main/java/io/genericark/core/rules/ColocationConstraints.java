@@ -1,0 +1,190 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.DependencyGraph;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps hierarchies on the same node or on different nodes, as the {@link Colocation} of their resources says.
+ *
+ * <pre>
+ * avoid        the other one is on a node                 that node is taken only if there is none without
+ * never-with   the other one is on a node                 the node cannot take it
+ *              the other one comes to its node            released, and placed elsewhere
+ * only-with    the other one is out, or elsewhere         released; only the node of the other one can take it
+ * </pre>
+ *
+ * A constraint binds only the hierarchy that has it: the other one is placed first, as if there were none.
+ */
+public final class ColocationConstraints {
+    private ColocationConstraints() {}
+
+    /** Each hierarchy after those that its constraints name. */
+    static List<Hierarchy> inOrder(ClusterState state) {
+        var all = Hierarchies.all(state);
+        if (state.policies().rules().colocations().isEmpty()) {
+            return all;
+        }
+        var ordered = new ArrayList<Hierarchy>();
+        var seen = new TreeSet<Tag>();
+        all.forEach(hierarchy -> visit(state, hierarchy, seen, ordered));
+        return ordered;
+    }
+
+    private static void visit(ClusterState state, Hierarchy hierarchy, Set<Tag> seen, List<Hierarchy> ordered) {
+        if (seen.add(hierarchy.key())) {
+            named(state, hierarchy, Colocation::others)
+                    .forEach(tag -> visit(state, Hierarchies.of(state, tag), seen, ordered));
+            ordered.add(hierarchy);
+        }
+    }
+
+    /** What binds the hierarchy: not what follows it anyway, which would never let it rest. */
+    private static SortedSet<Tag> binding(
+            ClusterState state, Hierarchy hierarchy, Function<Colocation, SortedSet<Tag>> kind) {
+        var named = named(state, hierarchy, kind);
+        named.removeIf(tag -> needed(state, Hierarchies.of(state, tag)).contains(hierarchy.key()));
+        return named;
+    }
+
+    /** What the constraints of the hierarchy name outside of it. */
+    private static SortedSet<Tag> named(
+            ClusterState state, Hierarchy hierarchy, Function<Colocation, SortedSet<Tag>> kind) {
+        var colocations = state.policies().rules().colocations();
+        var named = new TreeSet<Tag>();
+        if (!colocations.isEmpty()) {
+            hierarchy.members().stream()
+                    .map(tag -> colocations.getOrDefault(tag, Colocation.ANY))
+                    .map(kind)
+                    .forEach(named::addAll);
+            named.removeAll(hierarchy.members());
+        }
+        return named;
+    }
+
+    /** Why this node cannot take the hierarchy, or null when it can. */
+    public static @Nullable Message obstacle(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        for (var other : binding(state, hierarchy, Colocation::neverWith)) {
+            if (node.equals(state.placementOf(other).owner())) {
+                return Message.of("{} never runs beside {}, which is on it", hierarchy.name(), other);
+            }
+        }
+        for (var other : binding(state, hierarchy, Colocation::onlyWith)) {
+            if (!node.equals(state.placementOf(other).owner())) {
+                return Message.of("{} runs only beside {}, which is {}", hierarchy.name(), other, where(state, other));
+            }
+        }
+        return null;
+    }
+
+    private static Message where(ClusterState state, Tag other) {
+        var owner = state.placementOf(other).owner();
+        return owner == null ? Message.of("out of service") : Message.of("on {}", owner);
+    }
+
+    /** Why the hierarchy has to leave its node; empty when it may stay. One that is being stopped there makes way itself. */
+    static Optional<Message> reasonToLeave(ClusterState state, Hierarchy hierarchy, NodeId owner) {
+        var comes = binding(state, hierarchy, Colocation::neverWith).stream()
+                .filter(other -> owner.equals(state.placementOf(other).owner()))
+                .filter(other -> state.placementOf(other).phase() != Phase.RELEASING)
+                .findFirst()
+                .map(other -> Message.of("it never runs beside {}, which is on {} now", other, owner));
+        return comes.or(() -> binding(state, hierarchy, Colocation::onlyWith).stream()
+                .filter(other -> !owner.equals(state.placementOf(other).owner()))
+                .findFirst()
+                .map(other -> Message.of("it runs only beside {}, which is {} now", other, where(state, other))));
+    }
+
+    /** What runs on this node that the hierarchy avoids; empty when nothing does. */
+    static Optional<Tag> avoided(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        return binding(state, hierarchy, Colocation::avoid).stream()
+                .filter(other -> node.equals(state.placementOf(other).owner()))
+                .findFirst();
+    }
+
+    // ---- changes ----------------------------------------------------------------------------------------------------
+
+    public static void set(ClusterTransaction tx, Command.SetColocation c) {
+        ResourceCommands.known(tx, c.tag());
+        c.colocation().others().forEach(other -> ResourceCommands.known(tx, other));
+        var rules = tx.policies.rules();
+        if (rules.colocationOf(c.tag()).equals(c.colocation())) {
+            throw RejectedException.stale("{} has this colocation policy already", c.tag());
+        }
+        requireOtherHierarchies(tx.state(), c);
+        tx.policies = tx.policies.with(rules.with(c.tag(), c.colocation()));
+        requireOrder(tx.state());
+        tx.info(c.tag(), "{} colocation policy set", c.tag());
+    }
+
+    private static void requireOtherHierarchies(ClusterState state, Command.SetColocation c) {
+        var hierarchy = Hierarchies.of(state, c.tag());
+        for (var other : c.colocation().others()) {
+            if (hierarchy.members().contains(other)) {
+                throw RejectedException.because(
+                        other.equals(c.tag())
+                                ? "{} always runs beside itself"
+                                : "{} and {} depend on each other, so they always run on the same node",
+                        c.tag(),
+                        other);
+            }
+        }
+        for (var other : c.colocation().onlyWith()) {
+            if (isIn(state, c.colocation().neverWith(), other)
+                    || isIn(state, c.colocation().avoid(), other)) {
+                throw RejectedException.because("{} cannot run both with {} and without it", c.tag(), other);
+            }
+        }
+    }
+
+    private static boolean isIn(ClusterState state, Collection<Tag> tags, Tag other) {
+        return Hierarchies.of(state, other).members().stream().anyMatch(tags::contains);
+    }
+
+    /** What follows a hierarchy cannot keep it away, nor lead it. The order in which constraints are set makes no difference. */
+    private static void requireOrder(ClusterState state) {
+        state.policies().rules().colocations().forEach((tag, colocation) -> {
+            var hierarchy = Hierarchies.of(state, tag);
+            for (var other : colocation.others()) {
+                if (!hierarchy.members().contains(other)
+                        && needed(state, Hierarchies.of(state, other)).contains(hierarchy.key())) {
+                    throw RejectedException.because(
+                            "{} would run only beside {}, so {} cannot depend on where {} is. If they must always run"
+                                    + " together: ark resource depend {} {}",
+                            other,
+                            tag,
+                            tag,
+                            other,
+                            tag,
+                            other);
+                }
+            }
+        });
+    }
+
+    /** The keys of all hierarchies that must run before this one can. */
+    private static SortedSet<Tag> needed(ClusterState state, Hierarchy from) {
+        return DependencyGraph.reach(
+                from.key(),
+                key -> new TreeSet<>(named(state, Hierarchies.of(state, key), Colocation::onlyWith).stream()
+                        .map(tag -> Hierarchies.of(state, tag).key())
+                        .toList()));
+    }
+}

@@ -1,0 +1,46 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Countdown;
+import io.genericark.core.resource.Hierarchy;
+
+/**
+ * Delays decisions. A {@link Countdown} goes on only while every command finds the same reason for it. Otherwise it is forgotten, and the
+ * next one starts from the beginning.
+ */
+public final class Countdowns {
+    /** How far a countdown is. */
+    enum Stage {
+        BEGUN,
+        RUNNING,
+        OVER
+    }
+
+    private Countdowns() {}
+
+    /** Keeps the countdown of this hierarchy running, or starts it. */
+    static Stage proceed(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long number, long millis) {
+        var key = hierarchy.key();
+        var known = tx.before.policies().countdowns().get(key);
+        if (known == null || !known.isFor(node, number, millis)) {
+            tx.countdowns.put(key, new Countdown(node, number, millis, tx.index, tx.atMillis));
+            return Stage.BEGUN;
+        }
+        if (tx.due.contains(key)) {
+            return Stage.OVER;
+        }
+        tx.countdowns.put(key, known);
+        return Stage.RUNNING;
+    }
+
+    public static void over(ClusterTransaction tx, Command.CountdownOver c) {
+        Membership.current(tx, c.node(), c.incarnation());
+        var countdown = tx.before.policies().countdowns().get(c.tag());
+        if (countdown == null || countdown.since() != c.since()) {
+            throw RejectedException.stale("{} does not wait for that time any more", c.tag());
+        }
+        tx.due.add(c.tag());
+    }
+}

@@ -1,0 +1,54 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.resource.Hierarchy;
+import java.util.Optional;
+
+/**
+ * Lets an {@link AutomaticSwitchback} wait until the better node has been back and healthy for the time in its policy. It is healthy while
+ * it can take the hierarchy, no node suspects it, and neither its own checks nor preflights report an error there.
+ */
+final class DelayedSwitchback {
+    private DelayedSwitchback() {}
+
+    /** The node to move back to now; empty when the hierarchy stays for the time being. */
+    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        var better = AutomaticSwitchback.target(tx, hierarchy, owner);
+        var delay = tx.policies.rules().failoverOf(hierarchy.name()).switchbackDelayMillis();
+        return delay == 0
+                ? better
+                : better.filter(node -> isHealthy(tx, hierarchy, node) && hasWaited(tx, hierarchy, node, delay));
+    }
+
+    private static boolean isHealthy(ClusterTransaction tx, Hierarchy hierarchy, NodeId id) {
+        var node = tx.node(id);
+        return node.suspectedBy().isEmpty()
+                && node.problems().stream().noneMatch(DelayedSwitchback::isError)
+                && hierarchy.members().stream()
+                        .flatMap(tag -> tx.preflights.of(tag, id).stream())
+                        .noneMatch(DelayedSwitchback::isError);
+    }
+
+    private static boolean isError(Diagnostic problem) {
+        return problem.severity() == Severity.ERROR;
+    }
+
+    private static boolean hasWaited(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long millis) {
+        var stage = Countdowns.proceed(tx, hierarchy, node, tx.node(node).incarnation(), millis);
+        if (stage == Countdowns.Stage.BEGUN) {
+            var name = hierarchy.name();
+            tx.info(
+                    name,
+                    "{} returns to {} in {} s, if {} stays healthy. To move it now: ark switchover {} --to {}",
+                    name,
+                    node,
+                    millis / 1_000,
+                    node,
+                    name,
+                    node);
+        }
+        return stage == Countdowns.Stage.OVER;
+    }
+}

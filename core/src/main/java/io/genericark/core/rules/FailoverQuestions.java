@@ -1,0 +1,118 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import java.util.TreeMap;
+
+/**
+ * Asks a person before a hierarchy with {@link Failover#ASK} fails over.
+ *
+ * <pre>
+ * its node is lost or stops, or it fails there    the question is open, and it is started nowhere
+ * approved                                        it fails over, to one node after the other until it is in service
+ * rejected                                        it waits for its node, or is retried there; there is no other question
+ *                                                 before it has been in service
+ * no answer in time                               the default of its policy
+ * its node can take it again                      it is restored there, and the question is over
+ * </pre>
+ */
+public final class FailoverQuestions {
+    private FailoverQuestions() {}
+
+    /** True while the cluster waits for an answer. */
+    public static boolean isOpen(ClusterState state, Hierarchy hierarchy) {
+        return FailoverLimits.of(state, hierarchy) == Failover.ASK
+                && hierarchy.members().stream().noneMatch(state.policies().rejected()::contains)
+                && FailoverLimits.onRequest(state, hierarchy).isPresent();
+    }
+
+    /** The commands that answer. */
+    public static Message next(Hierarchy hierarchy) {
+        return Message.of("ark failover approve {}, or: ark failover reject {}", hierarchy.name(), hierarchy.name());
+    }
+
+    public static void answer(ClusterTransaction tx, Command.AnswerFailover c) {
+        ResourceCommands.known(tx, c.tag());
+        var hierarchy = Hierarchies.of(tx.before, c.tag());
+        if (FailoverLimits.onRequest(tx.before, hierarchy).isEmpty()) {
+            throw RejectedException.stale("{} does not wait for an answer", c.tag());
+        }
+        if (c.answer() == FailoverAnswer.REJECT && !isOpen(tx.before, hierarchy)) {
+            throw RejectedException.stale("{} does not fail over unless it is asked to", c.tag());
+        }
+        answer(tx, hierarchy, c.answer(), Message.of("by an operator"));
+    }
+
+    /** Counts the time for an answer. True when it has just ended with the approval of the failover. */
+    static boolean isApprovedByDefault(ClusterTransaction tx, Hierarchy hierarchy) {
+        var state = tx.state();
+        var policy = FailoverLimits.policy(state, hierarchy);
+        var home = FailoverLimits.home(state, hierarchy);
+        if (home == null || policy.answerMillis() == 0 || !isOpen(state, hierarchy)) {
+            return false;
+        }
+        var epoch = tx.placement(hierarchy).epoch();
+        if (Countdowns.proceed(tx, hierarchy, home, epoch, policy.answerMillis()) != Countdowns.Stage.OVER) {
+            return false;
+        }
+        answer(
+                tx,
+                hierarchy,
+                policy.unanswered(),
+                Message.of("by default, after {} s without an answer", policy.answerMillis() / 1_000));
+        return policy.unanswered() == FailoverAnswer.APPROVE;
+    }
+
+    private static void answer(ClusterTransaction tx, Hierarchy hierarchy, FailoverAnswer answer, Message why) {
+        var name = hierarchy.name();
+        switch (answer) {
+            case APPROVE -> {
+                FailoverLimits.requested(tx, hierarchy);
+                tx.asked.addAll(hierarchy.members());
+                tx.placement(hierarchy, p -> p.because(Message.of("{}; failover approved {}", p.cause(), why)));
+                if (PlacementScheduler.best(tx, hierarchy, tx.placement(hierarchy))
+                        .isEmpty()) {
+                    tx.placement(hierarchy, p -> p.withFailures(new TreeMap<>()));
+                }
+                tx.info(name, "failover of {} approved {}", name, why);
+            }
+            case REJECT -> {
+                tx.policies = tx.policies.rejecting(hierarchy.members());
+                tx.info(
+                        name,
+                        "failover of {} rejected {}. To start it on another node all the same: ark restore {}",
+                        name,
+                        why,
+                        name);
+            }
+        }
+    }
+
+    /** Asks, as an event. */
+    static void ask(ClusterTransaction tx, Hierarchy hierarchy, Message obstacles, NodeId to) {
+        var name = hierarchy.name();
+        var policy = FailoverLimits.policy(tx.state(), hierarchy);
+        var otherwise = policy.answerMillis() == 0
+                ? Message.of("")
+                : Message.of(
+                        policy.unanswered() == FailoverAnswer.APPROVE
+                                ? " Without an answer it does so in {} s."
+                                : " Without an answer in {} s it stays.",
+                        policy.answerMillis() / 1_000);
+        tx.error(
+                name,
+                "{} is not in service on any node: {}. May it fail over to {}?{} Next: {}",
+                name,
+                obstacles,
+                to,
+                otherwise,
+                next(hierarchy));
+    }
+}

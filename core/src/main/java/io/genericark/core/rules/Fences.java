@@ -1,0 +1,306 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Fence;
+import io.genericark.core.state.Fencing;
+import io.genericark.core.state.FencingCheck;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.UnreleasedResource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shuts lost nodes down, and in mode {@link FencingMode#BEFORE} keeps what they had from starting elsewhere until they are confirmed off.
+ *
+ * <pre>
+ * the owner of a hierarchy is lost   it has a {@link Fence}; with BEFORE the hierarchy waits ({@link UnreleasedResource.Until#OFF})
+ * BeginFencing                       an attempt runs; the lost node does not join meanwhile
+ * EndFencing, unknown                the next attempt follows, by another node if there is one
+ * EndFencing, off                    over: the hierarchy is placed
+ * the lost node has joined again     over, too: nothing of its earlier incarnation runs
+ * ConfirmLost by an operator         over, too
+ * </pre>
+ *
+ * A node acts only under its lease. So an attempt has ended when the node that made it is lost, has left, or was started again.
+ */
+public final class Fences {
+    private Fences() {}
+
+    // ---- queries --------------------------------------------------------------------------------------------------
+
+    /** Whose turn it is to shut this lost node down; null when no node can. Prefers nodes whose check found no problem. */
+    public static @Nullable NodeId turn(ClusterState state, NodeId lost) {
+        var fencing = state.fencing();
+        var fence = fencing == null ? null : fencing.fences().get(lost);
+        if (fencing == null || fence == null) {
+            return null;
+        }
+        var able = state.nodes().values().stream()
+                .filter(n -> !n.id().equals(lost) && mayFence(n))
+                .sorted(Comparator.comparingInt((ClusterNode n) -> problems(fencing, n))
+                        .thenComparing(ClusterNode::id))
+                .map(ClusterNode::id)
+                .toList();
+        return able.isEmpty() ? null : able.get((int) (fence.attempts() % able.size()));
+    }
+
+    /** Whether a node can shut others down. */
+    public static boolean mayFence(ClusterNode node) {
+        return node.presence() == MembershipState.JOINED
+                && node.role() == NodeRole.VOTER
+                && node.suspectedBy().isEmpty();
+    }
+
+    private static int problems(Fencing fencing, ClusterNode node) {
+        var check = fencing.check(node);
+        return check == null || check.problems().isEmpty() ? 0 : 1;
+    }
+
+    /**
+     * Whether an attempt to shut the node down may still take effect, so that it must not join. If the node that makes the attempt does not
+     * answer the others any more, this one may be needed for quorum, and does not wait.
+     */
+    public static boolean isBeingShutDown(ClusterState state, NodeId id) {
+        var fence = state.fencing() == null ? null : state.fencing().fences().get(id);
+        var attempt = fence == null ? null : fence.attempt();
+        var by = attempt == null ? null : state.nodes().get(attempt.by());
+        var store = state.store();
+        return attempt != null
+                && by != null
+                && by.isCurrent(attempt.incarnation())
+                && by.suspectedBy().isEmpty()
+                && (store == null || !store.isHeldBy(id));
+    }
+
+    /** The lost node that has to be confirmed off before the hierarchy is started; null when it waits for none. */
+    public static @Nullable ClusterNode awaited(ClusterState state, Hierarchy hierarchy) {
+        return state.nodes().values().stream()
+                .filter(n -> hierarchy.members().stream().anyMatch(tag -> isAwaited(n, tag)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isAwaited(ClusterNode node, Tag tag) {
+        var leftover = node.leftovers().get(tag);
+        return leftover != null && leftover.until() == UnreleasedResource.Until.OFF;
+    }
+
+    private static List<Tag> awaited(ClusterNode node) {
+        return node.leftovers().keySet().stream()
+                .filter(tag -> isAwaited(node, tag))
+                .toList();
+    }
+
+    // ---- commands -------------------------------------------------------------------------------------------------
+
+    public static void set(ClusterTransaction tx, Command.SetFencing set) {
+        var settings = set.settings();
+        var before = tx.fencing;
+        if (settings == null
+                ? before == null
+                : before != null && before.settings().equals(settings)) {
+            throw RejectedException.stale("fencing is already {}", settings == null ? "off" : "set to this");
+        }
+        if (settings == null || settings.mode() != FencingMode.BEFORE) {
+            tx.nodes.values().forEach(Fences::requireNoneWaits);
+        }
+        if (settings == null) {
+            Objects.requireNonNull(before).fences().forEach(Fences::requireNoAttempt);
+            tx.fencing = null;
+            tx.warning(tx.cluster, "fencing is off: lost nodes are not shut down");
+            return;
+        }
+        settings.nodeParameters().keySet().forEach(node -> Membership.known(tx, node));
+        tx.fencing = new Fencing(settings, before == null ? new TreeMap<>() : before.fences(), new TreeMap<>());
+        tx.info(
+                tx.cluster,
+                settings.mode() == FencingMode.BEFORE
+                        ? "lost nodes are shut down with {}, and other nodes take over when they are confirmed off"
+                        : "lost nodes are shut down with {} after other nodes have taken over",
+                settings.kit());
+    }
+
+    private static void requireNoAttempt(NodeId node, Fence fence) {
+        if (fence.attempt() != null) {
+            throw RejectedException.because(
+                    "{} is being shut down by {}. Next: try again when that has ended; ark status shows it",
+                    node,
+                    fence.attempt().by());
+        }
+    }
+
+    /** What waits would otherwise be started, or wait for ever. */
+    static void requireNoneWaits(ClusterNode node) {
+        var waiting = awaited(node);
+        if (!waiting.isEmpty()) {
+            throw RejectedException.because(
+                    "{} waits until {} is confirmed off. Next: make sure that it is off, then: ark node confirm-lost {}",
+                    waiting.getFirst(),
+                    node.id(),
+                    node.id());
+        }
+    }
+
+    public static void report(ClusterTransaction tx, Command.ReportFencing c) {
+        Membership.current(tx, c.node(), c.incarnation());
+        var check = new FencingCheck(c.incarnation(), c.problems());
+        if (tx.fencing == null || check.equals(tx.fencing.checks().get(c.node()))) {
+            throw RejectedException.stale("{} has already reported this about fencing", c.node());
+        }
+        var before = tx.fencing.checks().get(c.node());
+        tx.fencing = tx.fencing.with(c.node(), check);
+        for (var problem : c.problems()) {
+            if (problem.severity() != Severity.INFO
+                    && (before == null || before.problems().stream().noneMatch(problem::isAbout))) {
+                tx.warning(c.node(), "fencing by {} needs attention: {}", c.node(), problem.message());
+            }
+        }
+    }
+
+    public static void begin(ClusterTransaction tx, Command.BeginFencing c) {
+        Membership.current(tx, c.by(), c.byIncarnation());
+        var fence = tx.fencing == null ? null : tx.fencing.fences().get(c.node());
+        if (tx.fencing == null
+                || fence == null
+                || fence.incarnation() != c.incarnation()
+                || fence.attempt() != null
+                || fence.attempts() + 1 != c.number()) {
+            throw RejectedException.stale("it is not the time for attempt {} to shut {} down", c.number(), c.node());
+        }
+        tx.fencing = tx.fencing.with(c.node(), fence.begun(new Fence.Attempt(c.by(), c.byIncarnation())));
+        if (c.number() == 1) {
+            tx.warning(
+                    c.node(),
+                    "{} shuts {} down with {}",
+                    c.by(),
+                    c.node(),
+                    tx.fencing.settings().kit());
+        }
+    }
+
+    public static void end(ClusterTransaction tx, Command.EndFencing c) {
+        var fence = tx.fencing == null ? null : tx.fencing.fences().get(c.node());
+        var isOfThisLoss = fence != null && fence.incarnation() == c.incarnation();
+        if (tx.fencing == null || fence == null || !isOfThisLoss) {
+            throw RejectedException.stale(
+                    "incarnation {} of {} need not be shut down any more", c.incarnation(), c.node());
+        }
+        var attempt = fence.attempt();
+        var isRunning = attempt != null && attempt.isBy(c.by(), c.byIncarnation()) && fence.attempts() == c.number();
+        if (!isRunning && c.outcome() != Fence.Outcome.OFF) {
+            throw RejectedException.stale("attempt {} to shut {} down is over", c.number(), c.node());
+        }
+        if (isRunning) {
+            tx.fencing = tx.fencing.with(c.node(), fence.ended(c.by(), c.reason()));
+        }
+        if (fence.state() == Fence.State.CONFIRMED) {
+            return;
+        }
+        if (c.outcome() == Fence.Outcome.OFF) {
+            isOff(tx, c.node());
+            tx.warning(c.node(), "{} has confirmed that {} is off", c.by(), c.node());
+        } else if (!c.reason().equals(fence.problems().get(c.by()))) {
+            tx.error(
+                    c.node(),
+                    "{} could not confirm that {} is off, and it is tried again: {}. Next: ark status",
+                    c.by(),
+                    c.node(),
+                    c.reason());
+        }
+    }
+
+    // ---- what follows from other commands -------------------------------------------------------------------------
+
+    /** Ends fences of nodes that are back, and attempts of nodes that are gone. */
+    public static void settle(ClusterTransaction tx) {
+        if (tx.fencing == null) {
+            return;
+        }
+        for (var entry : tx.fencing.fences().entrySet()) {
+            var fence = entry.getValue();
+            var node = tx.nodes.get(entry.getKey());
+            var attempt = fence.attempt();
+            if (node == null || node.presence() != MembershipState.LOST || node.incarnation() != fence.incarnation()) {
+                tx.fencing = tx.fencing.without(entry.getKey());
+            } else if (attempt != null && !isCurrent(tx, attempt)) {
+                tx.fencing = tx.fencing.with(entry.getKey(), fence.ended());
+            } else if (attempt == null && fence.state() == Fence.State.CONFIRMED) {
+                tx.fencing = tx.fencing.without(entry.getKey());
+            }
+        }
+    }
+
+    private static boolean isCurrent(ClusterTransaction tx, Fence.Attempt attempt) {
+        var by = tx.nodes.get(attempt.by());
+        return by != null && by.isCurrent(attempt.incarnation());
+    }
+
+    /** Called when the owner of the hierarchy is gone. If it was lost, it has to be shut down, and the next owner may have to wait for that. */
+    static void await(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, long incarnation) {
+        var node = tx.nodes.get(owner);
+        if (tx.fencing == null
+                || node == null
+                || node.presence() != MembershipState.LOST
+                || node.incarnation() != incarnation
+                || tx.surelyOff.contains(owner)) {
+            return;
+        }
+        if (!tx.fencing.fences().containsKey(owner)) {
+            tx.fencing = tx.fencing.with(owner, Fence.of(incarnation, tx.atMillis));
+        }
+        if (tx.fencing.settings().mode() == FencingMode.BEFORE && tx.keeps(Safeguard.TAKEOVER_AFTER_FENCING)) {
+            var left = new TreeMap<>(node.leftovers());
+            var off = new UnreleasedResource(owner + " is lost", UnreleasedResource.Until.OFF);
+            hierarchy.members().forEach(tag -> left.merge(tag, off, (known, now) -> known.mayRun() ? known : now));
+            tx.node(node.leaving(left));
+        }
+    }
+
+    static boolean isNeeded(ClusterTransaction tx, NodeId node) {
+        var fence = tx.fencing == null ? null : tx.fencing.fences().get(node);
+        return fence != null && fence.state() == Fence.State.NEEDED;
+    }
+
+    /** Nothing of the lost node runs any more. */
+    static void isOff(ClusterTransaction tx, NodeId id) {
+        tx.node(tx.node(id).leaving(new TreeMap<>()));
+        PendingReleases.released(tx, id);
+        var fence = tx.fencing == null ? null : tx.fencing.fences().get(id);
+        if (tx.fencing != null && fence != null) {
+            tx.fencing = fence.attempt() == null ? tx.fencing.without(id) : tx.fencing.with(id, fence.confirmed());
+        }
+    }
+
+    /** What an attempt still does must not meet the next incarnation. */
+    static void requireNoAttempt(ClusterTransaction tx, NodeId joining) {
+        if (isBeingShutDown(tx.state(), joining)) {
+            throw RejectedException.because("{} is being shut down, and joins after that", joining);
+        }
+    }
+
+    /** The kits of a node that has left may still be ending. */
+    static void requireIdle(ClusterTransaction tx, NodeId leaving, long incarnation) {
+        if (tx.fencing != null
+                && tx.fencing.fences().values().stream()
+                        .anyMatch(fence -> isBy(fence.attempt(), leaving, incarnation))) {
+            throw RejectedException.because("{} still shuts another node down", leaving);
+        }
+    }
+
+    private static boolean isBy(Fence.@Nullable Attempt attempt, NodeId node, long incarnation) {
+        return attempt != null && attempt.isBy(node, incarnation);
+    }
+}

@@ -1,0 +1,131 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.kit.KitInService;
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.KitMismatch;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a node has the kits of a hierarchy, as far as it has reported them.
+ *
+ * @param kit the kit that fits least; empty when all fit
+ * @param problem what is wrong with it
+ * @param push how to fix it when the kit is a script
+ * @param install how to fix it when the kit is in a jar; empty when it is a script
+ */
+public record KitCompatibility(Fit fit, String kit, Message problem, Message push, Message install) {
+    private static final Message NOTHING = Message.of("");
+    private static final KitCompatibility FITS = new KitCompatibility(Fit.FITS, "", NOTHING, NOTHING, NOTHING);
+    private static final List<String> SCRIPTS = List.of(".js", ".mjs", ".py", ".sh");
+    private static final String JAR = ".jar";
+
+    /** From the best to the worst. */
+    public enum Fit {
+        /** It has the same kit, or one that may differ, or has not reported its kits yet: unknown is not missing. */
+        FITS,
+        /** It has another kit than the resource was last in service with: a last resort. */
+        DIFFERS,
+        /** It has another kit, and the policy of the resource refuses that. */
+        REFUSED,
+        MISSING
+    }
+
+    /** How well the kits of this node fit the hierarchy. */
+    public static KitCompatibility of(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        return hierarchy.members().stream()
+                .map(tag -> of(state, tag, node))
+                .max(Comparator.comparing(KitCompatibility::fit))
+                .orElse(FITS);
+    }
+
+    /** How well the kit of this node fits the resource. */
+    public static KitCompatibility of(ClusterState state, Tag tag, NodeId id) {
+        var node = state.nodes().get(id);
+        var report = node == null ? null : state.kits().reported(id, node.incarnation());
+        return report == null ? FITS : of(state, tag, id, report);
+    }
+
+    private static KitCompatibility of(ClusterState state, Tag tag, NodeId id, KitReport report) {
+        var resource = state.resources().get(tag);
+        if (resource == null || isMadeOnDemand(resource.kit())) {
+            return FITS;
+        }
+        var name = bare(resource.kit());
+        var there = report.kits().get(name);
+        var served = state.kits().served().get(tag);
+        if (there == null) {
+            return new KitCompatibility(
+                    Fit.MISSING,
+                    name,
+                    Message.of("its kit {} is missing", name),
+                    push(name, served),
+                    isScript(state, resource) ? NOTHING : Message.of("ark plugin install FILE, on {}", id));
+        }
+        if (served == null
+                || !there.differsFrom(served.kit())
+                || resource.policy().kitMismatch() == KitMismatch.ALLOW) {
+            return FITS;
+        }
+        return new KitCompatibility(
+                resource.policy().kitMismatch() == KitMismatch.REFUSE ? Fit.REFUSED : Fit.DIFFERS,
+                name,
+                Message.of(
+                        "its kit {} differs ({} there, {} on {})",
+                        name,
+                        there.text(),
+                        served.kit().text(),
+                        served.node()),
+                push(name, served),
+                isScript(state, resource) ? NOTHING : Message.of("ark plugin upgrade FILE, on {}", id));
+    }
+
+    /** Whether that is certain: nodes do not report what a kit is made of. */
+    private static boolean isScript(ClusterState state, Resource resource) {
+        return SCRIPTS.stream().anyMatch(resource.kit()::endsWith)
+                || state.kits().pushed().containsKey(bare(resource.kit()));
+    }
+
+    private static Message push(String kit, @Nullable KitInService served) {
+        return served == null
+                ? Message.of("ark kit push {}, on a node that has it", kit)
+                : Message.of("ark kit push {}, on {}", kit, served.node());
+    }
+
+    /** The name by which nodes report the kit; a resource may add the file extension. */
+    public static String bare(String kit) {
+        return Stream.concat(SCRIPTS.stream(), Stream.of(JAR))
+                .filter(kit::endsWith)
+                .map(ending -> kit.substring(0, kit.length() - ending.length()))
+                .findFirst()
+                .orElse(kit);
+    }
+
+    /** Kits such as {@code systemd:UNIT} are created on demand from what a machine has, so no node reports them. */
+    private static boolean isMadeOnDemand(String kit) {
+        return kit.indexOf(':') >= 0;
+    }
+
+    /** What is wrong, in English. */
+    public String text() {
+        return problem.text();
+    }
+
+    /** How to fix it, whatever the kit is made of. */
+    public Message remedy() {
+        return install.equals(NOTHING) ? push : Message.of("{}; if it is a jar: {}", push, install);
+    }
+
+    /** True when the node cannot take the hierarchy because of its kits. */
+    boolean isObstacle() {
+        return fit == Fit.REFUSED || fit == Fit.MISSING;
+    }
+}

@@ -1,0 +1,357 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.Suspicion;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Decides which nodes are members and which are lost. The transitions of a node are in {@link MembershipState}. */
+public final class Membership {
+    /** The version of the voters of a cluster in which no voter has changed. */
+    static final long FORMED = 1;
+
+    private Membership() {}
+
+    public static void form(ClusterTransaction tx, Command.Form form) {
+        if (tx.before.isFormed()) {
+            throw RejectedException.stale("the cluster {} is formed already", tx.before.cluster());
+        }
+        tx.cluster = form.cluster();
+        tx.timing = form.timing();
+        tx.epoch = form.epoch();
+        tx.votersVersion = FORMED;
+        tx.formatLevel = form.formatLevel();
+        form.members().forEach((id, role) -> tx.node(ClusterNode.configured(id, role)));
+        tx.info(form.cluster(), "cluster formed of {}", form.members().keySet());
+    }
+
+    public static void join(ClusterTransaction tx, Command.Join join) {
+        var node = known(tx, join.node());
+        if (join.incarnation() <= node.incarnation()) {
+            throw RejectedException.stale(
+                    "incarnation {} of {} is not newer than the last one known, {}",
+                    join.incarnation(),
+                    join.node(),
+                    node.incarnation());
+        }
+        Fences.requireNoAttempt(tx, join.node());
+        var joined = Message.of(node.presence().mayAct() ? "{} joined after a restart" : "{} joined", join.node());
+        tx.node(node.joined(join.incarnation(), joined, tx.atMillis));
+        UnreleasedResources.joined(tx, join);
+        tx.votersConfirmed.remove(join.node());
+        tx.nodes.replaceAll((id, n) -> n.withoutWordsOf(join.node()));
+        PendingReleases.released(tx, join.node());
+        tx.forgetStatuses(join.node());
+        PreflightCommands.forget(tx, join.node());
+        tx.placements =
+                tx.placements.mapped(p -> p.failedOn().containsKey(join.node()) ? clearedByJoin(p, join.node()) : p);
+        tx.say(
+                Severity.INFO,
+                join.node(),
+                join.left().isEmpty()
+                        ? joined
+                        : Message.of("{}; it starts nothing until it has released what is left", joined));
+    }
+
+    private static Placement clearedByJoin(Placement placement, NodeId node) {
+        var cleared = placement.cleared(node);
+        return placement.phase() == Phase.OUT ? cleared.because(Message.of("{} joined and is retried", node)) : cleared;
+    }
+
+    public static void beginLeave(ClusterTransaction tx, Command.BeginLeave leave) {
+        var node = current(tx, leave.node(), leave.incarnation());
+        var why = Message.of("{} is stopping", leave.node());
+        tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
+        tx.say(Severity.INFO, leave.node(), why);
+    }
+
+    public static void leave(ClusterTransaction tx, Command.Leave leave) {
+        var node = current(tx, leave.node(), leave.incarnation());
+        if (tx.placements.values().stream().anyMatch(p -> p.isOwnedBy(leave.node(), leave.incarnation()))) {
+            throw RejectedException.because("{} still owns a hierarchy", leave.node());
+        }
+        Fences.requireIdle(tx, leave.node(), leave.incarnation());
+        var why = Message.of("{} stopped cleanly", leave.node());
+        tx.node(node.with(MembershipState.LEFT, why, tx.atMillis).having(List.of()));
+        tx.forgetStatuses(leave.node());
+        PreflightCommands.forget(tx, leave.node());
+        tx.say(Severity.INFO, leave.node(), why);
+    }
+
+    public static void suspect(ClusterTransaction tx, Command.Suspect s) {
+        word(
+                tx,
+                s.author(),
+                s.authorIncarnation(),
+                s.target(),
+                s.targetIncarnation(),
+                s.number(),
+                Suspicion.Verdict.SUSPECTED);
+        tx.warning(
+                s.target(),
+                "{} is suspected by {}: no answer to heartbeats for {} ms",
+                s.target(),
+                s.author(),
+                tx.timing.promiseNanos() / 1_000_000);
+    }
+
+    public static void clear(ClusterTransaction tx, Command.ClearSuspicion c) {
+        word(
+                tx,
+                c.author(),
+                c.authorIncarnation(),
+                c.target(),
+                c.targetIncarnation(),
+                c.number(),
+                Suspicion.Verdict.CLEARED);
+        tx.info(c.target(), "{} hears {} again", c.author(), c.target());
+    }
+
+    private static void word(
+            ClusterTransaction tx,
+            NodeId author,
+            long authorIncarnation,
+            NodeId target,
+            long targetIncarnation,
+            long number,
+            Suspicion.Verdict verdict) {
+        if (tx.keeps(Safeguard.SUSPICION_NAMES_AUTHOR)) {
+            current(tx, author, authorIncarnation);
+        }
+        var node =
+                tx.keeps(Safeguard.SUSPICION_NAMES_TARGET) ? current(tx, target, targetIncarnation) : known(tx, target);
+        var last = node.suspicions().get(author);
+        if (last != null && last.number() >= number && tx.keeps(Safeguard.SUSPICIONS_ARE_NUMBERED)) {
+            throw RejectedException.stale("{} has reported something newer about {}", author, target);
+        }
+        tx.node(node.with(author, new Suspicion(authorIncarnation, number, verdict)));
+    }
+
+    /** No promise has to run out, and no declared release has to be waited for. Fencing applies as after every loss. */
+    public static void died(ClusterTransaction tx, Command.ReportDeath c) {
+        var node = known(tx, c.node());
+        var isOfThisOne = node.incarnation() == c.incarnation() || !tx.keeps(Safeguard.WILL_NAMES_INCARNATION);
+        if (!isOfThisOne || !needsWill(tx.before, node)) {
+            throw RejectedException.stale("incarnation {} of {} is over", c.incarnation(), c.node());
+        }
+        tx.released.add(c.node());
+        if (node.presence().mayAct()) {
+            lose(tx, node, Message.of("its process ended, and its guard has released everything"));
+        } else {
+            tx.info(c.node(), "the guard of {} has released everything", c.node());
+        }
+        PendingReleases.released(tx, c.node());
+    }
+
+    /** True when the last will of this node would end a wait: it counts as a member, or a hierarchy waits for its releases. */
+    public static boolean needsWill(ClusterState state, ClusterNode node) {
+        return node.presence().mayAct() || PendingReleases.isAwaited(state.placements(), node.id());
+    }
+
+    public static void confirmLost(ClusterTransaction tx, Command.ConfirmLost c) {
+        var known = known(tx, c.node());
+        if (!known.presence().mayAct()
+                && known.incarnation() == c.incarnation()
+                && UnprotectedServices.confirmOff(tx, c)) {
+            tx.node(known.leaving(new TreeMap<>()));
+            PendingReleases.released(tx, c.node());
+            return;
+        }
+        if (known.presence() == MembershipState.LOST
+                && known.incarnation() == c.incarnation()
+                && (!known.leftovers().isEmpty()
+                        || PendingReleases.isAwaited(tx.placements, c.node())
+                        || Fences.isNeeded(tx, c.node()))) {
+            Fences.isOff(tx, c.node());
+            tx.warning(c.node(), "{} confirmed that {} is off: not waiting for its releases", c.by(), c.node());
+            return;
+        }
+        requireThere(known, c.incarnation());
+        var node = current(tx, c.node(), c.incarnation());
+        if (tx.keeps(Safeguard.CONFIRM_ONLY_UNHEARD)) {
+            requireUnheard(tx, node);
+            requireVote(tx, node);
+        }
+        tx.surelyOff.add(c.node());
+        UnprotectedServices.confirmOff(tx, c);
+        tx.node(node.leaving(new TreeMap<>()));
+        lose(tx, tx.node(c.node()), Message.of("{} confirmed that it does not run", c.by()));
+    }
+
+    /** Nothing is left to confirm about a node that is not there, and its next start makes the confirmation void. */
+    private static void requireThere(ClusterNode node, long incarnation) {
+        var id = node.id();
+        switch (node.presence()) {
+            case ABSENT -> throw RejectedException.stale("{} has never joined, so it has no resources", id);
+            case LEFT -> throw RejectedException.stale("{} was stopped cleanly, so it has no resources", id);
+            case LOST ->
+                throw RejectedException.stale("{} already counts as lost; there is nothing left to confirm", id);
+            case JOINED, LEAVING -> {
+                if (node.incarnation() != incarnation) {
+                    throw RejectedException.stale("{} has been started again since. Next: ark node show {}", id, id);
+                }
+            }
+        }
+    }
+
+    /**
+     * Without the vote of the store nobody may stay alone: the node that was declared lost could take the vote and act. It could also act
+     * by a store that was removed, until it has heard of that.
+     */
+    private static void requireVote(ClusterTransaction tx, ClusterNode node) {
+        var store = tx.store;
+        if (store == null
+                && tx.nodes.size() == 2
+                && tx.votersVersion > FORMED
+                && tx.keeps(Safeguard.CONFIRM_AFTER_STORE_IS_GONE)) {
+            VoterChanges.requireConfirmed(tx);
+        }
+        if (store != null && (store.holder() == null || store.isHeldBy(node.id()))) {
+            throw RejectedException.because(
+                    "{} may still run: no other node has the vote of the store. When {} is off, the other node takes the"
+                            + " vote and takes over without a command. Next: ark status",
+                    node.id(),
+                    node.id());
+        }
+    }
+
+    /**
+     * Every other active node must suspect it. When a node has died, all others suspect it once their promises are over, so
+     * a correct confirmation only has to wait. A wrong one, which would make two nodes act, is refused because another node
+     * hears it.
+     */
+    private static void requireUnheard(ClusterTransaction tx, ClusterNode node) {
+        var missing = node.suspectedBy();
+        var hearing = tx.nodes.values().stream()
+                .filter(n -> n.presence().mayAct() && !n.id().equals(node.id()))
+                .map(ClusterNode::id)
+                .filter(id -> !missing.contains(id))
+                .toList();
+        var evidence = hearing.isEmpty()
+                ? Message.of("no other node misses it")
+                : Message.of("recently heard by {}", join(hearing));
+        if (!hearing.isEmpty() || missing.isEmpty()) {
+            throw RejectedException.because(
+                    "{} may still run: {}. When a node is off, the others notice within {} ms and take over without a"
+                            + " command. Next: ark node show {}",
+                    node.id(),
+                    evidence,
+                    tx.timing.promiseNanos() / 1_000_000,
+                    node.id());
+        }
+    }
+
+    /** A majority of standing suspicions makes a node lost; its hierarchies are placed on other nodes in the same step. */
+    public static void countSuspicions(ClusterTransaction tx) {
+        var majority = tx.keeps(Safeguard.LOSS_BY_MAJORITY) ? tx.majority() : 1;
+        for (var id : List.copyOf(tx.nodes.keySet())) {
+            var node = tx.node(id);
+            var by = node.suspectedBy().stream().filter(tx.nodes::containsKey).toList();
+            if (!node.presence().mayAct()) {
+                continue;
+            }
+            if (by.size() >= majority) {
+                lose(tx, node, Message.of("suspected by {}, a majority of {} voters", join(by), tx.nodes.size()));
+            } else if (StoreCommands.sidesWith(tx, by) && by.size() + 1 >= majority) {
+                lose(tx, node, Message.of("suspected by {}, with the vote of the store", join(by)));
+            }
+        }
+    }
+
+    private static void lose(ClusterTransaction tx, ClusterNode node, Message why) {
+        tx.node(node.with(MembershipState.LOST, why, tx.atMillis).having(List.of()));
+        tx.forgetStatuses(node.id());
+        tx.votersConfirmed.remove(node.id());
+        tx.nodes.replaceAll((id, n) -> n.withoutWordsOf(node.id()));
+        tx.error(node.id(), "{} is lost: {}", node.id(), why);
+    }
+
+    public static void setMode(ClusterTransaction tx, Command.SetMode set) {
+        var node = known(tx, set.node());
+        if (node.mode() == set.mode()) {
+            throw RejectedException.stale("{} is {} already", set.node(), words(set.mode()));
+        }
+        if (node.mode() == NodeMode.STANDBY && set.mode() == NodeMode.MAINTENANCE) {
+            throw RejectedException.because(
+                    "{} is in standby, so it has no resources to keep. Next: ark node resume {}",
+                    set.node(),
+                    set.node());
+        }
+        tx.node(node.with(set.mode()));
+        tx.info(set.node(), "{} is now {}", set.node(), words(set.mode()));
+        if (set.mode() == NodeMode.MAINTENANCE) {
+            UnprotectedServices.tellQuorum(tx, set.node());
+        }
+        if (node.mode() == NodeMode.MAINTENANCE) {
+            Maintenance.ended(tx, set.node());
+            UnprotectedServices.tellRest(tx, set.node());
+        }
+    }
+
+    /** Accepted from a node that is lost or has not joined, too: its problems may be what keeps it from joining. */
+    public static void report(ClusterTransaction tx, Command.ReportNode c) {
+        var node = known(tx, c.node());
+        if (node.incarnation() != c.incarnation()) {
+            throw RejectedException.stale("incarnation {} of {} is over", c.incarnation(), c.node());
+        }
+        if (node.problems().equals(c.problems())) {
+            throw RejectedException.stale("{} has reported that already", c.node());
+        }
+        tx.node(node.having(c.problems()));
+        for (var problem : c.problems()) {
+            if (node.problems().stream().noneMatch(problem::isAbout)) {
+                var severity = problem.severity() == Severity.ERROR ? Severity.ERROR : Severity.WARNING;
+                tx.say(severity, c.node(), Message.of("on {}, {}", c.node(), problem.message()));
+            }
+        }
+        for (var problem : node.problems()) {
+            if (c.problems().stream().noneMatch(problem::isAbout)) {
+                tx.info(c.node(), "solved on {}: {}", c.node(), problem.what());
+            }
+        }
+    }
+
+    private static Message words(NodeMode mode) {
+        return Message.of(
+                switch (mode) {
+                    case ONLINE -> "online";
+                    case STANDBY -> "in standby: it hands over its resources and gets no new ones";
+                    case MAINTENANCE ->
+                        "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
+                                + " stopped there, they keep running, unprotected until it is started again";
+                });
+    }
+
+    public static ClusterNode known(ClusterTransaction tx, NodeId id) {
+        var node = tx.nodes.get(id);
+        if (node == null) {
+            throw RejectedException.notFound("there is no node {}; the nodes are {}", id, join(tx.nodes.keySet()));
+        }
+        return node;
+    }
+
+    public static ClusterNode current(ClusterTransaction tx, NodeId id, long incarnation) {
+        var node = known(tx, id);
+        if (!node.isCurrent(incarnation)) {
+            throw RejectedException.stale("incarnation {} of {} is over", incarnation, id);
+        }
+        return node;
+    }
+
+    private static String join(Iterable<NodeId> ids) {
+        var text = new StringBuilder();
+        ids.forEach(id -> text.append(text.isEmpty() ? "" : " ").append(id));
+        return text.toString();
+    }
+}

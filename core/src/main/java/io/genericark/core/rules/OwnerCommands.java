@@ -1,0 +1,142 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.ReleaseProgress;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.InconclusiveCheck;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+
+/** Reports of an owner about its hierarchy. Each names incarnation and epoch, and is ignored when they are no longer current. */
+public final class OwnerCommands {
+    private OwnerCommands() {}
+
+    public static void report(ClusterTransaction tx, Command.Report c) {
+        var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
+        var earlier = tx.state();
+        var before = earlier.statusOf(c.tag(), c.node());
+        if (before.state() == c.state() && before.note().equals(c.note())) {
+            throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
+        }
+        var isStillUnknown = InconclusiveCheck.isStill(before, c.note());
+        tx.status(c.tag(), c.node(), c.state(), c.note(), isStillUnknown ? before.sinceMillis() : tx.atMillis);
+        tx.placement(hierarchy, p -> p.with(p.release().without(c.tag())));
+        if (!isStillUnknown || before.state() != c.state()) {
+            say(tx, c);
+        }
+        announce(tx, earlier, hierarchy, c);
+    }
+
+    private static void say(ClusterTransaction tx, Command.Report c) {
+        var severity = switch (c.state()) {
+            case OSF -> Severity.ERROR;
+            case ISU, ILLSTATE -> Severity.WARNING;
+            case ISP -> Severity.INFO;
+            case OSU -> c.note().isEmpty() ? Severity.INFO : Severity.WARNING;
+        };
+        var message = c.note().isEmpty()
+                ? Message.of("{} is {} on {}", c.tag(), c.state(), c.node())
+                : Message.of("{} is {} on {}: {}", c.tag(), c.state(), c.node(), c.note());
+        tx.say(severity, c.tag(), message);
+    }
+
+    private static void announce(ClusterTransaction tx, ClusterState earlier, Hierarchy hierarchy, Command.Report c) {
+        if (!inService(earlier, hierarchy, c.node()) && inService(tx.state(), hierarchy, c.node())) {
+            var name = Hierarchies.wantedName(earlier, hierarchy);
+            tx.info(name, "{} is in service on {}, epoch {}", name, c.node(), c.epoch());
+        }
+    }
+
+    /** True when everything of the hierarchy that is wanted is in service on this node. */
+    public static boolean inService(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        for (var tag : hierarchy.members()) {
+            var resource = state.resources().get(tag);
+            if (resource != null
+                    && resource.wanted()
+                    && !state.statusOf(tag, node).state().inService()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public static void reportBlocked(ClusterTransaction tx, Command.ReportBlocked c) {
+        var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
+        if (c.reason().equals(tx.placement(hierarchy).release().blocked().get(c.tag()))) {
+            throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
+        }
+        tx.status(c.tag(), c.node(), ResourceState.ILLSTATE, c.reason());
+        tx.placement(hierarchy, p -> p.with(p.release().blocked(c.tag(), c.reason())));
+        tx.error(
+                c.tag(),
+                "{} may still run on {}: {}. Next: {}",
+                c.tag(),
+                c.node(),
+                c.reason(),
+                ReleaseProgress.next(c.node(), c.tag()));
+    }
+
+    public static void giveUp(ClusterTransaction tx, Command.GiveUp c) {
+        var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
+        if (tx.placement(hierarchy).phase() != Phase.PLACED) {
+            throw RejectedException.stale("{} is being released already", c.tag());
+        }
+        var why = Message.of("{} of {} failed on {}: {}", c.action().word(), c.tag(), c.node(), c.reason());
+        tx.status(c.tag(), c.node(), ResourceState.OSF, c.reason());
+        tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
+        tx.say(Severity.ERROR, c.tag(), why);
+    }
+
+    public static void released(ClusterTransaction tx, Command.Released c) {
+        if (UnprotectedServices.released(tx, c)) {
+            return;
+        }
+        var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
+        var placement = tx.placement(hierarchy);
+        if (placement.phase() != Phase.RELEASING) {
+            throw RejectedException.stale("{} is not being released", c.tag());
+        }
+        var earlier = tx.state();
+        for (var tag : hierarchy.members()) {
+            if (earlier.statusOf(tag, c.node()).state() != ResourceState.OSF) {
+                tx.status(tag, c.node(), ResourceState.OSU, "");
+            }
+        }
+        var target = placement.next();
+        var out = placement.out(placement.cause(), tx.atMillis);
+        tx.placement(hierarchy, target == null ? out : out.preferring(target, placement.cause()));
+        tx.info(hierarchy.name(), "{} is out of service on {}", hierarchy.name(), c.node());
+    }
+
+    public static void stable(ClusterTransaction tx, Command.Stable c) {
+        var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
+        if (!tx.placement(hierarchy).remembersFailures()) {
+            throw RejectedException.stale("no failures to forget");
+        }
+        tx.placement(hierarchy, Placement::forgetting);
+        var name = hierarchy.name();
+        tx.info(name, "{} is stable on {}; older failures on other nodes are cleared", name, c.node());
+    }
+
+    /** The hierarchy, if this incarnation of the node owns it under this epoch. */
+    public static Hierarchy owned(ClusterTransaction tx, Tag tag, NodeId node, long incarnation, long epoch) {
+        ResourceCommands.known(tx, tag);
+        Membership.current(tx, node, incarnation);
+        var hierarchy = Hierarchies.of(tx.before, tag);
+        var placement = tx.placement(hierarchy);
+        var sameEpoch = placement.epoch() == epoch || !tx.keeps(Safeguard.WORD_NAMES_EPOCH);
+        if (!placement.isOwnedBy(node, incarnation) || !sameEpoch) {
+            throw RejectedException.stale("{} does not own {} under epoch {} any more", node, tag, epoch);
+        }
+        return hierarchy;
+    }
+}

@@ -1,0 +1,310 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which node owns each hierarchy. Runs after every command, and is level-triggered: it acts on the current state,
+ * not on the last event.
+ *
+ * <pre>
+ * phase      owner      condition                                     then
+ * OUT        -          something wanted, a candidate there           PLACED, epoch + 1
+ * OUT        -          something wanted, failed on every candidate   waits for TryAgain ({@link PlacementRetries})
+ * PLACED     is gone    its incarnation is lost, left or replaced     OUT, and on as above
+ * PLACED     current    nothing wanted / owner leaving or standby     RELEASING
+ * PLACED     current    its neighbours have changed                   RELEASING ({@link ColocationConstraints})
+ * PLACED     current    a better node has returned                    RELEASING towards it ({@link AutomaticSwitchback})
+ * UNPROTECTED           until its node is back                        stays ({@link UnprotectedServices})
+ * RELEASING  is gone    nothing of it runs any more                   OUT, and on as above
+ * RELEASING  current    waits for Released
+ * </pre>
+ *
+ * What is in {@link Maintenance} stays with its owner: OUT waits for that node, and PLACED is not moved. {@link FailoverLimits} may keep
+ * a hierarchy from some of the candidates.
+ */
+public final class PlacementScheduler {
+    private PlacementScheduler() {}
+
+    public static void settle(ClusterTransaction tx) {
+        AutomaticSwitchback.forgetReturned(tx);
+        for (var hierarchy : ColocationConstraints.inOrder(tx.state())) {
+            freeFromGoneOwner(tx, hierarchy);
+            releaseWhereDue(tx, hierarchy);
+            placeWhereWanted(tx, hierarchy);
+        }
+        FailoverLimits.settle(tx);
+    }
+
+    static Optional<NodeId> best(ClusterTransaction tx, Hierarchy hierarchy, Placement placement) {
+        return tx.keeps(Safeguard.KITS_BEFORE_PRIORITY)
+                ? Candidates.best(tx.state(), hierarchy, placement)
+                : Candidates.bestWhateverItsKits(tx.state(), hierarchy, placement);
+    }
+
+    private static void freeFromGoneOwner(ClusterTransaction tx, Hierarchy hierarchy) {
+        var placement = tx.placement(hierarchy);
+        var owner = placement.owner();
+        if (owner == null
+                || isCurrent(tx, owner, placement.incarnation())
+                || UnprotectedServices.stays(tx, placement)) {
+            return;
+        }
+        var node = tx.nodes.get(owner);
+        var why = whyGone(owner, node, placement.incarnation());
+        UnreleasedResources.keep(tx, hierarchy, owner, placement.release());
+        var out = PendingReleases.await(tx, hierarchy, placement, placement.out(why, tx.atMillis));
+        var target = placement.next();
+        var waits = target == null
+                && placement.phase() == Phase.PLACED
+                && hierarchy.isAnyWanted(tx.resources)
+                && Maintenance.includes(tx, hierarchy, owner);
+        var onlyFailedLeft = best(tx, hierarchy, out).isEmpty()
+                && (FailoverLimits.of(tx.state(), hierarchy) == Failover.AUTOMATIC
+                        || best(tx, hierarchy, out.withFailures(new TreeMap<>()))
+                                .isPresent());
+        tx.placement(
+                hierarchy,
+                onlyFailedLeft && !out.failedOn().isEmpty()
+                        ? out.withFailures(new TreeMap<>())
+                                .because(Message.of("{}; retrying the nodes where it failed before", why))
+                        : out);
+        if (target != null) {
+            var both = Message.of("{}; before that, {}", why, placement.cause());
+            tx.placement(hierarchy, p -> p.preferring(target, both));
+        } else if (waits) {
+            tx.placement(hierarchy, p -> p.preferring(owner, Maintenance.waiting(why, hierarchy, owner)));
+        }
+        Fences.await(tx, hierarchy, owner, placement.incarnation());
+    }
+
+    private static Message whyGone(NodeId owner, @Nullable ClusterNode node, long incarnation) {
+        if (node == null) {
+            return Message.of("{} is gone", owner);
+        }
+        return node.incarnation() == incarnation
+                ? Message.of("{} is " + node.presence().name().toLowerCase(Locale.ROOT), owner)
+                : Message.of("{} was restarted", owner);
+    }
+
+    private static boolean isCurrent(ClusterTransaction tx, NodeId owner, long incarnation) {
+        var node = tx.nodes.get(owner);
+        return node != null
+                && node.presence().mayAct()
+                && (node.incarnation() == incarnation || !tx.keeps(Safeguard.OWNER_BY_INCARNATION));
+    }
+
+    private static void releaseWhereDue(ClusterTransaction tx, Hierarchy hierarchy) {
+        var placement = tx.placement(hierarchy);
+        if (placement.phase() != Phase.PLACED) {
+            return;
+        }
+        var owner = tx.node(Objects.requireNonNull(placement.owner()));
+        if (!hierarchy.isAnyWanted(tx.resources)) {
+            release(tx, hierarchy, null, Message.of("removed on request"));
+        } else if (owner.presence() == MembershipState.LEAVING) {
+            stopWith(tx, hierarchy, owner.id());
+        } else if (owner.mode() == NodeMode.STANDBY) {
+            FailoverLimits.requested(tx, hierarchy);
+            release(tx, hierarchy, null, Message.of("{} is in standby", owner.id()));
+        } else if (!Maintenance.includes(tx, hierarchy, owner.id()) && !makesWay(tx, hierarchy, owner.id())) {
+            DelayedSwitchback.target(tx, hierarchy, owner.id())
+                    .ifPresent(n -> release(
+                            tx, hierarchy, n, Message.of("switchback to {}, which has the better priority", n)));
+        }
+    }
+
+    private static boolean makesWay(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        if (tx.policies.rules().colocations().isEmpty()) {
+            return false;
+        }
+        var why = ColocationConstraints.reasonToLeave(tx.state(), hierarchy, owner);
+        why.ifPresent(reason -> {
+            FailoverLimits.requested(tx, hierarchy);
+            release(tx, hierarchy, null, reason);
+        });
+        return why.isPresent();
+    }
+
+    private static void stopWith(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        var why = Message.of("{} is stopping", owner);
+        if (Maintenance.includes(tx, hierarchy, owner)) {
+            release(tx, hierarchy, owner, Maintenance.waiting(why, hierarchy, owner));
+        } else {
+            if (NodeChanges.isRemoving(tx, owner)) {
+                FailoverLimits.requested(tx, hierarchy);
+            }
+            release(tx, hierarchy, null, why);
+        }
+    }
+
+    private static void release(ClusterTransaction tx, Hierarchy hierarchy, @Nullable NodeId target, Message why) {
+        tx.placement(hierarchy, p -> p.releasing(target, why, tx.atMillis));
+        if (!tx.keeps(Safeguard.RELEASE_BEFORE_MOVE)) {
+            tx.placement(hierarchy, p -> p.out(why, tx.atMillis));
+        }
+        tx.info(hierarchy.name(), "{} is being stopped: {}", hierarchy.name(), why);
+    }
+
+    private static void placeWhereWanted(ClusterTransaction tx, Hierarchy hierarchy) {
+        var placement = tx.placement(hierarchy);
+        if (placement.phase() != Phase.OUT || !hierarchy.isAnyWanted(tx.resources)) {
+            return;
+        }
+        var state = tx.state();
+        var asked = placement.next();
+        var target = asked != null
+                        && Maintenance.inability(state, hierarchy, asked) == null
+                        && !placement.failedOn().containsKey(asked)
+                ? asked
+                : best(tx, hierarchy, placement).orElse(null);
+        if (target == null) {
+            if (FailoverQuestions.isApprovedByDefault(tx, hierarchy)) {
+                placeWhereWanted(tx, hierarchy);
+            } else {
+                sayNowhere(tx, hierarchy, placement);
+            }
+            return;
+        }
+        tx.epoch++;
+        var why = target.equals(asked)
+                ? placement.cause()
+                : reason(tx, hierarchy, notAsked(state, hierarchy, placement), target);
+        tx.placement(hierarchy, placement.placed(target, tx.node(target).incarnation(), tx.epoch, why, tx.atMillis));
+        UnreleasedResources.moveToPlacement(tx, hierarchy, target);
+        tx.info(hierarchy.name(), "{} moves to {}, epoch {}: {}", hierarchy.name(), target, tx.epoch, why);
+        if (!target.equals(asked)) {
+            tx.placement(hierarchy, p -> p.declining(new TreeMap<>()));
+            warnOfKits(tx, hierarchy, target);
+        }
+        placement
+                .release()
+                .awaited()
+                .forEach((owner, release) -> tx.info(
+                        hierarchy.name(),
+                        "{} waits {} ms longer than the fence budget for the release of {} on {}",
+                        target,
+                        release.millis(),
+                        release.tag(),
+                        owner));
+    }
+
+    private static void warnOfKits(ClusterTransaction tx, Hierarchy hierarchy, NodeId target) {
+        var kits = KitCompatibility.of(tx.state(), hierarchy, target);
+        if (kits.fit() != KitCompatibility.Fit.FITS) {
+            tx.warning(
+                    hierarchy.name(),
+                    "{} moves to {} although {}: no node with the same kit can take it. Next: ark kit list --nodes",
+                    hierarchy.name(),
+                    target,
+                    kits.problem());
+        }
+    }
+
+    /** The placement, with the reason why the requested node does not get the hierarchy. */
+    private static Placement notAsked(ClusterState state, Hierarchy hierarchy, Placement placement) {
+        var asked = placement.next();
+        if (asked == null) {
+            return placement;
+        }
+        var obstacle = Candidates.inability(state, hierarchy, asked);
+        return placement.because(
+                obstacle == null
+                        ? Message.of("{}, but it failed there", placement.cause())
+                        : Message.of("{}, but {}", placement.cause(), obstacle));
+    }
+
+    private static Message reason(ClusterTransaction tx, Hierarchy hierarchy, Placement placement, NodeId target) {
+        var priority = Candidates.priority(tx.state(), hierarchy, target);
+        var suspectedSkipped = Candidates.passedOver(tx.state(), hierarchy, placement, target);
+        var reasons = new ArrayList<Message>();
+        if (placement.epoch() == 0) {
+            reasons.add(Message.of(
+                    suspectedSkipped
+                            ? "best priority ({}) of the nodes that can take it and are not suspected"
+                            : "best priority ({}) of the nodes that can take it",
+                    priority));
+        } else {
+            reasons.add(placement.cause());
+            reasons.add(Message.of(
+                    suspectedSkipped
+                            ? "{} has the best priority ({}) of the nodes that can take it and are not suspected"
+                            : "{} has the best priority ({}) of the nodes that can take it",
+                    target,
+                    priority));
+        }
+        Candidates.passedOverForKits(tx.state(), hierarchy, placement, target)
+                .forEach((node, why) -> reasons.add(Message.of("{} was skipped: {}", node, why)));
+        Candidates.passedOverForNeighbours(tx.state(), hierarchy, placement, target)
+                .forEach((node, other) -> reasons.add(
+                        Message.of("{} was skipped: {} is on it, which {} avoids", node, other, hierarchy.name())));
+        return Message.joined(reasons);
+    }
+
+    private static void sayNowhere(ClusterTransaction tx, Hierarchy hierarchy, Placement placement) {
+        var before = tx.before.placements().getOrDefault(hierarchy.key(), Placement.NONE);
+        var newlyOut = before.phase() != Phase.OUT || !tx.before.anyWanted(hierarchy);
+        var onRequest = FailoverLimits.onRequest(tx.state(), hierarchy);
+        var isNewOnRequest = onRequest.isPresent() && !onRequest.equals(FailoverLimits.onRequest(tx.before, hierarchy));
+        if (!newlyOut && !isNewOnRequest && !tx.asked.contains(hierarchy.key())) {
+            return;
+        }
+        var name = hierarchy.name();
+        var obstacles = obstacles(tx.state(), hierarchy, placement);
+        if (onRequest.isPresent()) {
+            FailoverLimits.sayWaiting(tx, hierarchy, obstacles, onRequest.get());
+            return;
+        }
+        var remedy = Maintenance.next(tx.state(), hierarchy);
+        if (remedy != null) {
+            tx.error(name, "{} is not in service on any node: {}. Next: {}", name, obstacles, remedy);
+        } else if (placement.failedOn().isEmpty()) {
+            tx.error(name, "{} is not in service on any node: {}. Next: ark why {}", name, obstacles, name);
+        } else if (PlacementRetries.first(tx.state(), hierarchy).isEmpty()) {
+            tx.error(
+                    name,
+                    "{} is not in service on any node: {}. Next: ark why {}; once fixed: ark resource clear {}",
+                    name,
+                    obstacles,
+                    name,
+                    name);
+        } else {
+            tx.error(
+                    name,
+                    "{} is not in service on any node: {}. Next retry in {} s. Next: ark why {}; once fixed:"
+                            + " ark resource clear {}",
+                    name,
+                    obstacles,
+                    placement.pauseMillis() / 1_000,
+                    name,
+                    name);
+        }
+    }
+
+    private static Message obstacles(ClusterState state, Hierarchy hierarchy, Placement placement) {
+        return Message.joined(state.nodes().keySet().stream()
+                .map(n -> {
+                    var obstacle = Candidates.obstacle(state, hierarchy, n);
+                    return Message.of(
+                            "{}: {}",
+                            n,
+                            obstacle == null ? placement.failedOn().getOrDefault(n, Message.of("")) : obstacle);
+                })
+                .toList());
+    }
+}

@@ -1,0 +1,54 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import java.util.List;
+
+/** Reports of nodes about problems that a later restore there would have. */
+public final class PreflightCommands {
+    private PreflightCommands() {}
+
+    public static void report(ClusterTransaction tx, Command.ReportPreflight c) {
+        Membership.current(tx, c.node(), c.incarnation());
+        var resource = ResourceCommands.known(tx, c.tag());
+        if (!resource.priorities().containsKey(c.node())) {
+            throw RejectedException.stale("{} is not extended to {}", c.tag(), c.node());
+        }
+        if (!tx.preflights.isNews(c.tag(), c.node(), c.problems())) {
+            throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
+        }
+        var before = tx.preflights.of(c.tag(), c.node());
+        tx.preflights = tx.preflights.with(c.tag(), c.node(), c.problems());
+        for (var problem : c.problems()) {
+            if (before.stream().noneMatch(problem::isAbout)) {
+                tx.warning(
+                        c.tag(),
+                        problem.severity() == Severity.ERROR
+                                ? "{} could not be restored on {}: {}"
+                                : "{} needs attention on {}: {}",
+                        c.tag(),
+                        c.node(),
+                        problem.message());
+            }
+        }
+        if (c.problems().isEmpty()) {
+            tx.info(c.tag(), "no known problems are left for {} on {}", c.tag(), c.node());
+        }
+    }
+
+    /** The reports of a node end with its incarnation. */
+    static void forget(ClusterTransaction tx, NodeId node) {
+        tx.preflights = tx.preflights.without(node);
+    }
+
+    static void forget(ClusterTransaction tx, Tag tag) {
+        tx.preflights = tx.preflights.without(tag);
+    }
+
+    static void forget(ClusterTransaction tx, Tag tag, NodeId node) {
+        tx.preflights = tx.preflights.with(tag, node, List.of());
+    }
+}

@@ -1,0 +1,105 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.state.ClusterStore;
+import java.util.Collection;
+
+/**
+ * Makes the store a voter, and records which node has its vote.
+ *
+ * <p>The vote itself is in the object, where one write decides. The log may learn late of it: therefore votes are numbered. The store
+ * suspects whom the holder of its vote suspects, and confirms a change of voters when the holder has confirmed it.
+ */
+public final class StoreCommands {
+    private StoreCommands() {}
+
+    /** Right after a cluster is formed there is nothing to wait for: no node has a lease before it has joined. */
+    public static void add(ClusterTransaction tx, Command.AddStore add) {
+        if (tx.store != null) {
+            throw RejectedException.stale("the store {} is a voter already", tx.store.place());
+        }
+        var chosen = tx.reconfiguration.store();
+        var isFirst = tx.votersVersion == Membership.FORMED && chosen == null;
+        if (!isFirst
+                && (chosen == null
+                        || !chosen.id().equals(add.store())
+                        || !chosen.foundBy().containsAll(tx.nodes.keySet()))) {
+            throw RejectedException.stale("nobody has chosen the store {}", add.store());
+        }
+        if (tx.nodes.values().stream().anyMatch(n -> n.incarnation() > 0)) {
+            VoterChanges.requireConfirmed(tx);
+        }
+        tx.store = new ClusterStore(add.store(), add.timing(), null, 0, chosen == null ? null : chosen.address());
+        tx.reconfiguration = tx.reconfiguration.withStore(null);
+        VoterChanges.changed(tx);
+        tx.info(tx.cluster, "the store {} was added to the voters, version {}", tx.store.place(), tx.votersVersion);
+    }
+
+    public static void remove(ClusterTransaction tx, Command.RemoveStore remove) {
+        var store = known(tx, remove.store());
+        var members =
+                tx.nodes.values().stream().filter(n -> n.presence().mayAct()).count();
+        if (members < tx.nodes.size() / 2 + 1) {
+            throw RejectedException.because(
+                    "without the store {} there would be no quorum: only {} of {} nodes take part. Next: ark status",
+                    store.place(),
+                    members,
+                    tx.nodes.size());
+        }
+        VoterChanges.requireConfirmed(tx);
+        tx.reconfiguration = tx.reconfiguration.withStore(null);
+        removed(tx);
+    }
+
+    /** From now on both nodes are needed. */
+    public static void removed(ClusterTransaction tx) {
+        var place = tx.store == null ? "" : tx.store.place();
+        tx.store = null;
+        VoterChanges.changed(tx);
+        tx.info(tx.cluster, "the store {} was removed from the voters, version {}", place, tx.votersVersion);
+    }
+
+    public static void has(ClusterTransaction tx, Command.HasVote c) {
+        var store = known(tx, c.store());
+        Membership.known(tx, c.node());
+        if (c.number() <= store.number() && tx.keeps(Safeguard.VOTES_ARE_NUMBERED)) {
+            throw stale(c.number(), store);
+        }
+        tx.store = store.with(c.node(), c.number());
+        tx.info(c.node(), "{} has the vote of the store", c.node());
+    }
+
+    public static void gives(ClusterTransaction tx, Command.GivesVote c) {
+        var store = known(tx, c.store());
+        var held = c.number() == store.number() && store.isHeldBy(c.node());
+        if (c.number() <= store.number() && !held) {
+            throw stale(c.number(), store);
+        }
+        tx.store = store.with(null, c.number());
+        tx.info(c.node(), "{} gives the vote of the store back", c.node());
+    }
+
+    /** True when the store suspects a node that these voters suspect. */
+    static boolean sidesWith(ClusterTransaction tx, Collection<NodeId> suspecting) {
+        return tx.store != null && tx.store.holder() != null && suspecting.contains(tx.store.holder());
+    }
+
+    /** True when the store has confirmed the last change of voters. */
+    static boolean isConfirmed(ClusterTransaction tx) {
+        return sidesWith(tx, tx.votersConfirmed);
+    }
+
+    private static ClusterStore known(ClusterTransaction tx, String id) {
+        if (tx.store == null || !tx.store.id().equals(id)) {
+            throw RejectedException.stale("the store {} is not a voter", id);
+        }
+        return tx.store;
+    }
+
+    private static RejectedException stale(long number, ClusterStore store) {
+        return RejectedException.stale("vote {} of the store is over: the newest is {}", number, store.number());
+    }
+}

@@ -1,0 +1,197 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import java.util.List;
+
+/**
+ * Services that a node in maintenance leaves running when it stops. They have no lease: nothing stops them when their machine is cut off,
+ * and nothing starts them elsewhere when it dies.
+ *
+ * <pre>
+ * the node stops ({@link Command.LeaveRunning})                 {@link Phase#UNPROTECTED}: no other node starts them
+ * it is back and holds a lease ({@link Command.Adopt})          PLACED there again, under a new epoch
+ * it had to stop them itself ({@link Command.Released})         OUT, as {@link Maintenance} says
+ * an operator confirms that the machine is off           placed on another node
+ * </pre>
+ *
+ * The end of the maintenance and the loss of the node change nothing: the services may still run.
+ */
+public final class UnprotectedServices {
+    private UnprotectedServices() {}
+
+    /** True when this node left the hierarchy running, and has no lease for it yet. */
+    public static boolean isOn(Placement placement, NodeId node) {
+        return placement.phase() == Phase.UNPROTECTED && node.equals(placement.owner());
+    }
+
+    /** What this node left running. */
+    public static List<Hierarchy> on(ClusterState state, NodeId node) {
+        return Hierarchies.all(state).stream()
+                .filter(h -> isOn(state.placements().getOrDefault(h.key(), Placement.NONE), node))
+                .toList();
+    }
+
+    /** What protects a service again. */
+    public static Message next(NodeId node) {
+        return Message.of("start ark agent on {}; or, if that machine is off: ark node confirm-lost {}", node, node);
+    }
+
+    static boolean stays(ClusterTransaction tx, Placement placement) {
+        return placement.phase() == Phase.UNPROTECTED && tx.keeps(Safeguard.UNPROTECTED_RUNS_NOWHERE_ELSE);
+    }
+
+    public static void leaveRunning(ClusterTransaction tx, Command.LeaveRunning c) {
+        var node = Membership.current(tx, c.node(), c.incarnation());
+        var change = tx.reconfiguration.nodes();
+        if (node.presence() != MembershipState.JOINED) {
+            throw RejectedException.stale("{} is stopping already", c.node());
+        }
+        if (node.mode() != NodeMode.MAINTENANCE || (change != null && c.node().equals(change.removing()))) {
+            throw RejectedException.because("{} is not in maintenance, so its resources move", c.node());
+        }
+        var owned = Hierarchies.all(tx.state()).stream()
+                .filter(h -> tx.placement(h).isOwnedBy(c.node(), c.incarnation()))
+                .toList();
+        for (var hierarchy : owned) {
+            if (tx.placement(hierarchy).phase() != Phase.PLACED) {
+                throw RejectedException.because("{} is still being removed on {}", hierarchy.name(), c.node());
+            }
+        }
+        var why = Message.of("{} is stopping, and its services keep running", c.node());
+        tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
+        tx.say(Severity.INFO, c.node(), why);
+        for (var hierarchy : owned) {
+            tx.placement(hierarchy, p -> p.unprotected(why, tx.atMillis));
+            tx.warning(
+                    hierarchy.name(),
+                    "{} is unprotected: no other node takes it over until ark runs on {} again",
+                    hierarchy.name(),
+                    c.node());
+        }
+    }
+
+    public static void adopt(ClusterTransaction tx, Command.Adopt c) {
+        var node = Membership.current(tx, c.node(), c.incarnation());
+        var left = on(tx.state(), c.node());
+        var stops = node.presence() != MembershipState.JOINED && tx.keeps(Safeguard.ADOPTED_BEFORE_STOP);
+        if (stops || left.isEmpty()) {
+            throw RejectedException.stale("{} has nothing to take over", c.node());
+        }
+        for (var hierarchy : left) {
+            tx.epoch++;
+            var epoch = tx.epoch;
+            var why = Message.of("{} is back, where it was left running", c.node());
+            tx.placement(hierarchy, p -> p.adopted(c.incarnation(), epoch, why, tx.atMillis));
+            tx.info(hierarchy.name(), "{} is protected again on {}, epoch {}", hierarchy.name(), c.node(), epoch);
+        }
+    }
+
+    /** The node had to stop the hierarchy before it could leave it running. False when this is not about such a hierarchy. */
+    static boolean released(ClusterTransaction tx, Command.Released c) {
+        ResourceCommands.known(tx, c.tag());
+        var hierarchy = Hierarchies.of(tx.before, c.tag());
+        var placement = tx.placement(hierarchy);
+        if (!isOn(placement, c.node()) || placement.epoch() != c.epoch()) {
+            return false;
+        }
+        Membership.current(tx, c.node(), c.incarnation());
+        var why = Message.of("{} has stopped it", c.node());
+        var out = placement.out(why, tx.atMillis);
+        tx.placement(
+                hierarchy,
+                Maintenance.includes(tx, hierarchy, c.node())
+                        ? out.preferring(c.node(), Maintenance.waiting(why, hierarchy, c.node()))
+                        : out);
+        hierarchy.members().forEach(tag -> tx.status(tag, c.node(), ResourceState.OSU, ""));
+        tx.info(hierarchy.name(), "{} is out of service on {}", hierarchy.name(), c.node());
+        return true;
+    }
+
+    /** An operator knows that the machine is off, so nothing runs there. False when the node has left nothing running. */
+    static boolean confirmOff(ClusterTransaction tx, Command.ConfirmLost c) {
+        var left = on(tx.state(), c.node());
+        var why = Message.of("{} confirmed that {} is off", c.by(), c.node());
+        for (var hierarchy : left) {
+            tx.placement(hierarchy, p -> p.out(why, tx.atMillis));
+            tx.warning(hierarchy.name(), "{} does not run on {} any more: {}", hierarchy.name(), c.node(), why);
+        }
+        tx.forgetStatuses(c.node());
+        return !left.isEmpty();
+    }
+
+    /** Only its own node can stop or move what it left running. */
+    public static void requireProtected(ClusterTransaction tx, Hierarchy hierarchy, Tag tag) {
+        var placement = tx.placement(hierarchy);
+        var owner = placement.owner();
+        if (owner != null && placement.phase() == Phase.UNPROTECTED) {
+            throw RejectedException.because(
+                    "{} runs unprotected on {}, and only that node can stop or move it. Next: {}",
+                    tag,
+                    owner,
+                    next(owner));
+        }
+    }
+
+    /** Without the node, its services would be forgotten. */
+    static void requireNone(ClusterTransaction tx, NodeId node) {
+        for (var hierarchy : on(tx.state(), node)) {
+            throw RejectedException.because(
+                    "{} may still run on {}. Nothing was changed. Next: {}", hierarchy.name(), node, next(node));
+        }
+    }
+
+    /** When a remove takes effect; empty when it does at once. */
+    public static Message untilBack(Placement placement) {
+        return placement.phase() == Phase.UNPROTECTED
+                ? Message.of("; it runs unprotected on {} and stops when ark is started there", placement.owner())
+                : Message.of("");
+    }
+
+    /** A stopped node is a missing voter. */
+    static void tellQuorum(ClusterTransaction tx, NodeId node) {
+        var store = tx.store == null ? 0 : 1;
+        var voters = tx.nodes.size() + store;
+        var running = store
+                + tx.nodes.values().stream()
+                        .filter(n -> !n.id().equals(node) && n.presence() == MembershipState.JOINED)
+                        .filter(n -> n.suspectedBy().isEmpty())
+                        .count();
+        if (voters > 1 && running < tx.majority()) {
+            tx.warning(
+                    node,
+                    "if ark is stopped on {}, there is no quorum, and the other nodes stop their services: {} of {}"
+                            + " voters would run. Next, before that: start the others; see: ark status",
+                    node,
+                    running,
+                    voters);
+        } else if (voters > 1 && running == tx.majority()) {
+            tx.info(
+                    node,
+                    "while ark is stopped on {}, {} of {} voters run: if one more stops, there is no quorum",
+                    node,
+                    running,
+                    voters);
+        }
+    }
+
+    /** The end of a maintenance does not end what was left running. */
+    static void tellRest(ClusterTransaction tx, NodeId node) {
+        for (var hierarchy : on(tx.state(), node)) {
+            tx.warning(hierarchy.name(), "{} stays on {}, unprotected. Next: {}", hierarchy.name(), node, next(node));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.genericark.core.state;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.SortedMaps;
+import io.genericark.core.Tag;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One node, as committed.
+ *
+ * @param incarnation grows with every start of the node; 0 before the first join
+ * @param cause why its presence is as it is; empty when that is not known
+ * @param sinceMillis since when
+ * @param suspicions the latest suspicion or clear of each voter about this incarnation
+ * @param problems problems that the node found on its machine, whatever resource they affect
+ * @param leftovers what it could not release
+ */
+public record ClusterNode(
+        NodeId id,
+        NodeRole role,
+        NodeMode mode,
+        MembershipState presence,
+        long incarnation,
+        long joinedAtMillis,
+        SortedMap<NodeId, Suspicion> suspicions,
+        List<Diagnostic> problems,
+        SortedMap<Tag, UnreleasedResource> leftovers,
+        Message cause,
+        long sinceMillis) {
+    public ClusterNode {
+        leftovers = Collections.unmodifiableSortedMap(new TreeMap<>(leftovers));
+        problems = List.copyOf(problems);
+        suspicions = Collections.unmodifiableSortedMap(new TreeMap<>(suspicions));
+    }
+
+    public static ClusterNode configured(NodeId id, NodeRole role) {
+        return new ClusterNode(
+                id,
+                role,
+                NodeMode.ONLINE,
+                MembershipState.ABSENT,
+                0,
+                0,
+                new TreeMap<>(),
+                List.of(),
+                new TreeMap<>(),
+                Message.of(""),
+                0);
+    }
+
+    /** True when exactly this incarnation may act. */
+    public boolean isCurrent(long otherIncarnation) {
+        return presence.mayAct() && incarnation == otherIncarnation;
+    }
+
+    /** The voters whose suspicion of this incarnation stands. */
+    public java.util.List<NodeId> suspectedBy() {
+        return suspicions.entrySet().stream()
+                .filter(e -> e.getValue().stands())
+                .map(java.util.Map.Entry::getKey)
+                .toList();
+    }
+
+    public ClusterNode with(MembershipState next, Message why, long atMillis) {
+        return new ClusterNode(
+                id, role, mode, next, incarnation, joinedAtMillis, suspicions, problems, leftovers, why, atMillis);
+    }
+
+    public ClusterNode joined(long newIncarnation, Message why, long atMillis) {
+        return new ClusterNode(
+                id,
+                role,
+                mode,
+                MembershipState.JOINED,
+                newIncarnation,
+                atMillis,
+                new TreeMap<>(),
+                problems,
+                leftovers,
+                why,
+                atMillis);
+    }
+
+    public ClusterNode with(NodeMode next) {
+        return with(next, suspicions, problems, leftovers);
+    }
+
+    public ClusterNode with(NodeId author, Suspicion word) {
+        return with(mode, SortedMaps.with(suspicions, author, word), problems, leftovers);
+    }
+
+    public ClusterNode withoutWordsOf(NodeId author) {
+        return with(mode, SortedMaps.without(suspicions, author), problems, leftovers);
+    }
+
+    public ClusterNode having(List<Diagnostic> found) {
+        return with(mode, suspicions, found, leftovers);
+    }
+
+    public ClusterNode leaving(SortedMap<Tag, UnreleasedResource> left) {
+        return with(mode, suspicions, problems, left);
+    }
+
+    private ClusterNode with(
+            NodeMode newMode,
+            SortedMap<NodeId, Suspicion> words,
+            List<Diagnostic> found,
+            SortedMap<Tag, UnreleasedResource> left) {
+        return new ClusterNode(
+                id, role, newMode, presence, incarnation, joinedAtMillis, words, found, left, cause, sinceMillis);
+    }
+
+    /** True when it could not release this resource, and nothing has shown since that the resource does not run there. */
+    public boolean mayRun(Tag tag) {
+        var leftover = leftovers.get(tag);
+        return leftover != null && leftover.mayRun();
+    }
+}

@@ -1,0 +1,71 @@
+package io.genericark.core.state;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.SortedMaps;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lost node that has to be shut down.
+ *
+ * @param state whether it still has to be shut down
+ * @param incarnation the one that was lost
+ * @param attempts how many have begun
+ * @param attempt the last one while it is running; null when it has ended
+ * @param problems why it is not confirmed off, by the node that made an attempt
+ */
+public record Fence(
+        State state,
+        long incarnation,
+        long attempts,
+        @Nullable Attempt attempt,
+        SortedMap<NodeId, String> problems,
+        long sinceMillis) {
+    /** Whether the node still has to be shut down. */
+    public enum State {
+        NEEDED,
+        /** It is off. The attempt that is running has yet to end. */
+        CONFIRMED
+    }
+
+    /** The node that makes an attempt. */
+    public record Attempt(NodeId by, long incarnation) {
+        public boolean isBy(NodeId node, long itsIncarnation) {
+            return by.equals(node) && incarnation == itsIncarnation;
+        }
+    }
+
+    /** What an attempt has shown. */
+    public enum Outcome {
+        /** The machine was off after the node was lost, so nothing of that incarnation runs. */
+        OFF,
+        /** It may still run. */
+        UNKNOWN
+    }
+
+    public Fence {
+        problems = Collections.unmodifiableSortedMap(new TreeMap<>(problems));
+    }
+
+    public static Fence of(long incarnation, long atMillis) {
+        return new Fence(State.NEEDED, incarnation, 0, null, new TreeMap<>(), atMillis);
+    }
+
+    public Fence begun(Attempt next) {
+        return new Fence(state, incarnation, attempts + 1, next, problems, sinceMillis);
+    }
+
+    public Fence confirmed() {
+        return new Fence(State.CONFIRMED, incarnation, attempts, attempt, problems, sinceMillis);
+    }
+
+    public Fence ended() {
+        return new Fence(state, incarnation, attempts, null, problems, sinceMillis);
+    }
+
+    public Fence ended(NodeId by, String problem) {
+        return new Fence(state, incarnation, attempts, null, SortedMaps.with(problems, by, problem), sinceMillis);
+    }
+}

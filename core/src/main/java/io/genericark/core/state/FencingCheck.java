@@ -1,0 +1,16 @@
+package io.genericark.core.state;
+
+import io.genericark.core.Diagnostic;
+import java.util.List;
+
+/**
+ * What a node found when it checked whether it could shut the others down.
+ *
+ * @param incarnation the one that has checked
+ * @param problems empty when it could; INFO for what it could not check
+ */
+public record FencingCheck(long incarnation, List<Diagnostic> problems) {
+    public FencingCheck {
+        problems = List.copyOf(problems);
+    }
+}

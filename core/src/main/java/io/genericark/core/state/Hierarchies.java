@@ -1,0 +1,84 @@
+package io.genericark.core.state;
+
+import io.genericark.core.Tag;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.DependencyGraph;
+import io.genericark.core.resource.Hierarchy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+
+/** Queries on the dependency graph of a cluster. */
+public final class Hierarchies {
+    private Hierarchies() {}
+
+    /** The hierarchy that this resource belongs to. */
+    public static Hierarchy of(ClusterState state, Tag tag) {
+        return graph(state).hierarchy(tag);
+    }
+
+    /** All hierarchies, in the order of their keys. */
+    public static List<Hierarchy> all(ClusterState state) {
+        var found = new ArrayList<Hierarchy>();
+        for (var tag : state.resources().keySet()) {
+            var hierarchy = of(state, tag);
+            if (hierarchy.key().equals(tag)) {
+                found.add(hierarchy);
+            }
+        }
+        return found;
+    }
+
+    /** Those that have a placement of this kind, in the same order; faster than a filter on {@link #all}. */
+    public static List<Hierarchy> withPlacement(ClusterState state, Predicate<Placement> which) {
+        var found = new ArrayList<Hierarchy>();
+        state.placements().forEach((key, placement) -> {
+            if (which.test(placement)
+                    && state.resources().containsKey(key)
+                    && graph(state).key(key).equals(key)) {
+                found.add(of(state, key));
+            }
+        });
+        return found;
+    }
+
+    /** What people call it while it is in service: the first wanted member that no other wanted member needs. */
+    public static Tag wantedName(ClusterState state, Hierarchy hierarchy) {
+        for (var tag : hierarchy.members()) {
+            if (isWanted(state, tag) && parents(state, tag).stream().noneMatch(p -> isWanted(state, p))) {
+                return tag;
+            }
+        }
+        return hierarchy.name();
+    }
+
+    private static boolean isWanted(ClusterState state, Tag tag) {
+        var resource = state.resources().get(tag);
+        return resource != null && resource.wanted();
+    }
+
+    /** The resources that this one needs, directly. */
+    public static SortedSet<Tag> children(ClusterState state, Tag tag) {
+        return graph(state).children(tag);
+    }
+
+    /** The resources that need this one, directly. */
+    public static SortedSet<Tag> parents(ClusterState state, Tag tag) {
+        return graph(state).parents(tag);
+    }
+
+    private static DependencyGraph graph(ClusterState state) {
+        return DependencyGraph.of(state.dependencies());
+    }
+
+    /** The resource and everything that it needs, directly or not. */
+    public static SortedSet<Tag> withDescendants(ClusterState state, Tag tag) {
+        return DependencyGraph.reach(tag, t -> children(state, t));
+    }
+
+    /** The resource and everything that needs it, directly or not. */
+    public static SortedSet<Tag> withAncestors(ClusterState state, Tag tag) {
+        return DependencyGraph.reach(tag, t -> parents(state, t));
+    }
+}

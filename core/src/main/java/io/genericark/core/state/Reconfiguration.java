@@ -1,0 +1,64 @@
+package io.genericark.core.state;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Timing;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What operators have changed about the cluster itself since it was formed.
+ *
+ * @param timing a change of timing that is not finished; null when there is none
+ * @param nodes a change of nodes that is not finished; null when there is none
+ * @param addresses where nodes are reached; a node that is missing here is reached as the configuration says
+ * @param store a store that does not vote yet; null when there is none
+ */
+public record Reconfiguration(
+        @Nullable TimingChange timing,
+        @Nullable NodeChange nodes,
+        SortedMap<NodeId, NodeAddress> addresses,
+        @Nullable StoreChange store) {
+    public static final Reconfiguration NONE = new Reconfiguration(null, null, new TreeMap<>(), null);
+
+    public Reconfiguration {
+        addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
+    }
+
+    public Reconfiguration withTiming(@Nullable TimingChange next) {
+        return new Reconfiguration(next, nodes, addresses, store);
+    }
+
+    public Reconfiguration withNodes(@Nullable NodeChange next) {
+        return new Reconfiguration(timing, next, addresses, store);
+    }
+
+    public Reconfiguration withAddresses(Map<NodeId, NodeAddress> next) {
+        return new Reconfiguration(timing, nodes, new TreeMap<>(next), store);
+    }
+
+    public Reconfiguration withStore(@Nullable StoreChange next) {
+        return new Reconfiguration(timing, nodes, addresses, next);
+    }
+
+    /** What a voter's promises must cover, when this timing applies. */
+    Timing promised(Timing applied) {
+        return isUnconfirmed() ? applied.covering(before(applied)) : applied;
+    }
+
+    /** What guards and kits may use, when this timing applies. */
+    public Timing allowed(Timing applied) {
+        return isUnconfirmed() ? applied.within(before(applied)) : applied;
+    }
+
+    /** True until a majority has confirmed the last change of timing. */
+    public boolean isUnconfirmed() {
+        return timing != null && timing.stage() == TimingChange.Stage.UNCONFIRMED;
+    }
+
+    private Timing before(Timing applied) {
+        return timing == null ? applied : timing.from();
+    }
+}

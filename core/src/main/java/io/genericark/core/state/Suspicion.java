@@ -1,0 +1,19 @@
+package io.genericark.core.state;
+
+/**
+ * The latest suspicion or clear of one voter about one incarnation of a node.
+ *
+ * <p>Numbers grow within one incarnation of the author. A lower number than the last one is ignored, so that a suspicion
+ * that was delayed in the network cannot undo a later clear.
+ */
+public record Suspicion(long authorIncarnation, long number, Verdict verdict) {
+    /** Whether the author suspects the node. */
+    public enum Verdict {
+        SUSPECTED,
+        CLEARED
+    }
+
+    public boolean stands() {
+        return verdict == Verdict.SUSPECTED;
+    }
+}

@@ -1,0 +1,47 @@
+package io.genericark.core.state;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+
+/**
+ * A resource that a node could not release, so that it may still run there. Until that is resolved, no other node starts
+ * it.
+ *
+ * @param why what the node found
+ * @param until what resolves it
+ */
+public record UnreleasedResource(String why, Until until) {
+    /**
+     * <pre>
+     * RELEASED   --an operator confirms-->  NOTICED   --the node joins again without it-->  gone
+     * RELEASED   --the node releases it and joins again without it-->                       gone
+     * CONFIRMED  --an operator confirms, or its node has removed it-->                      gone
+     * OFF        --its node is confirmed off, or joins again-->                             gone
+     * </pre>
+     */
+    public enum Until {
+        /** The node keeps trying, and reports when it has released it. Until then it starts nothing. */
+        RELEASED,
+        /** Nothing was found to end: only an operator can confirm that it does not run, or a successful remove on the same node. */
+        CONFIRMED,
+        /** An operator has confirmed that it does not run there; the node has yet to forget its release steps. */
+        NOTICED,
+        /** Its node is lost and has to be shut down ({@code Fences}). */
+        OFF;
+
+        /** True for what the node itself has reported when it joined. */
+        public boolean isReported() {
+            return this == RELEASED || this == NOTICED;
+        }
+    }
+
+    public boolean mayRun() {
+        return until != Until.NOTICED;
+    }
+
+    /** What to do about a resource that a node could not release. */
+    public static Message next(NodeId node, Tag tag) {
+        return Message.of("stop {} on {}, then: ark node released {} {}", tag, node, node, tag);
+    }
+}

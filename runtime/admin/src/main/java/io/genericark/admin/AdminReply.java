@@ -1,0 +1,226 @@
+package io.genericark.admin;
+
+import io.genericark.api.Preflight.Finding;
+import io.genericark.api.Traceable.Trace;
+import io.genericark.audit.AuditEntry;
+import io.genericark.codec.SubmitResult;
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.Tag;
+import io.genericark.core.history.HistoryGap;
+import io.genericark.core.history.Operation;
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.state.ClusterState;
+import io.genericark.logging.LogLine;
+import io.genericark.rehearsal.RehearsalDay;
+import io.genericark.rehearsal.RehearsedResource;
+import io.genericark.timing.Delays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/** A node's reply. */
+public sealed interface AdminReply {
+    record Seen(ClusterState state, NodeReport node) implements AdminReply {}
+
+    record Rendered(String text, int exitCode) implements AdminReply {}
+
+    record Submitted(SubmitResult outcome) implements AdminReply {}
+
+    record Event(ClusterEvent event) implements AdminReply {}
+
+    /** @param gaps the times of which this node does not know all operations */
+    record History(List<Operation> operations, List<HistoryGap> gaps) implements AdminReply {
+        public History {
+            operations = List.copyOf(operations);
+            gaps = List.copyOf(gaps);
+        }
+    }
+
+    /**
+     * Lines of a log.
+     *
+     * @param hasEarlier whether there are earlier lines of that kind, which did not fit
+     * @param last the number of the newest line of any kind
+     */
+    record LogLines(List<LogLine> lines, boolean hasEarlier, long last) implements AdminReply {
+        public LogLines {
+            lines = List.copyOf(lines);
+        }
+    }
+
+    record Audited(List<AuditEntry> entries) implements AdminReply {
+        public Audited {
+            entries = List.copyOf(entries);
+        }
+    }
+
+    record Measured(Delays delays) implements AdminReply {}
+
+    record Checked(SortedMap<Tag, NodeReport.LocalReport> resources) implements AdminReply {}
+
+    /** @param pending the resources whose rehearsal was asked for and has not ended */
+    record Rehearsed(SortedSet<Tag> pending, List<RehearsedResource> resources, List<RehearsalDay> days)
+            implements AdminReply {
+        public Rehearsed {
+            resources = List.copyOf(resources);
+            days = List.copyOf(days);
+        }
+    }
+
+    /** @param families kits that are made on demand and are not in the list */
+    record KitList(List<Kit> kits, List<RefusedKit> refused, List<KitFamily> families) implements AdminReply {
+        public KitList {
+            kits = List.copyOf(kits);
+            refused = List.copyOf(refused);
+            families = List.copyOf(families);
+        }
+    }
+
+    /** @param leftOut kits whose files cannot be passed on, with the reason */
+    record KitFileList(List<KitWithFiles> kits, List<RefusedKit> leftOut) implements AdminReply {
+        public KitFileList {
+            kits = List.copyOf(kits);
+            leftOut = List.copyOf(leftOut);
+        }
+    }
+
+    /** A script kit with everything that it may import. */
+    record KitWithFiles(String name, String version, List<PushedFile> files) {
+        public KitWithFiles {
+            files = List.copyOf(files);
+        }
+    }
+
+    /**
+     * The result of an inspection by a kit.
+     *
+     * @param outcome how it ended, such as {@code HEALTHY}
+     * @param lines what the kit would do, or the path of a packet
+     * @param findings what it checked
+     * @param traces the paths of packets
+     */
+    record Inspected(String outcome, String reason, List<String> lines, List<Finding> findings, List<Trace> traces)
+            implements AdminReply {
+        public Inspected {
+            lines = List.copyOf(lines);
+            findings = List.copyOf(findings);
+            traces = List.copyOf(traces);
+        }
+
+        public Inspected(String outcome, String reason, List<String> lines, List<Finding> findings) {
+            this(outcome, reason, lines, findings, List.of());
+        }
+    }
+
+    /** @param examinations one for each resource of this node whose kit has a preflight */
+    record Examined(List<Examination> examinations) implements AdminReply {
+        public Examined {
+            examinations = List.copyOf(examinations);
+        }
+    }
+
+    /** The preflight of one resource; outcome, reason and findings as in {@link Inspected}. */
+    record Examination(Tag tag, String kit, String outcome, String reason, List<Finding> findings) {
+        public Examination {
+            findings = List.copyOf(findings);
+        }
+    }
+
+    record Configured(String timing, String configuration) implements AdminReply {}
+
+    record PluginList(List<Plugin> plugins) implements AdminReply {
+        public PluginList {
+            plugins = List.copyOf(plugins);
+        }
+    }
+
+    /** @param text what was done */
+    record PluginChanged(String text) implements AdminReply {}
+
+    /** @param text what was started */
+    record ClusterFormed(String text) implements AdminReply {}
+
+    /** The fencing kit has confirmed that the machine is off. */
+    record Fenced() implements AdminReply {}
+
+    /** The request failed, or its result is unknown. */
+    record Failed(Failure failure, String text) implements AdminReply {}
+
+    /** What the caller may conclude. */
+    enum Failure {
+        /** The request could not be read; nothing was done. */
+        BAD_REQUEST,
+        /** No majority was reached; nothing was done. */
+        NO_QUORUM,
+        /** It may have been done, or may be done later; check. */
+        UNKNOWN,
+        NOT_FOUND,
+        /** It is not possible here; the text says why. Nothing was done. */
+        REFUSED,
+        /** This user may not do that; the text says who may. Nothing was done. */
+        NOT_PERMITTED,
+        /** This node cannot do that now. */
+        UNAVAILABLE
+    }
+
+    /**
+     * One kit, as it describes itself; {@code needs} is empty if they are not enforced, and {@code releaseMillis} is 0 if its release fits
+     * into the fence budget.
+     */
+    record Kit(
+            String name,
+            String version,
+            String summary,
+            String source,
+            List<String> abilities,
+            List<String> needs,
+            List<Parameter> parameters,
+            long restoreTimeoutMillis,
+            long removeTimeoutMillis,
+            long checkTimeoutMillis,
+            long recoverTimeoutMillis,
+            long releaseMillis) {
+        public Kit {
+            abilities = List.copyOf(abilities);
+            needs = List.copyOf(needs);
+            parameters = List.copyOf(parameters);
+        }
+    }
+
+    /** One parameter of a kit; {@code defaultText} is empty when there is none, and {@code choices} when its values cannot be listed. */
+    record Parameter(
+            String name, String type, boolean required, String defaultText, String help, List<String> choices) {
+        public Parameter {
+            choices = List.copyOf(choices);
+        }
+
+        public Parameter(String name, String type, boolean required, String defaultText, String help) {
+            this(name, type, required, defaultText, help, List.of());
+        }
+    }
+
+    /** Kits whose names begin with {@code name} and a colon; {@code members} is empty when they cannot be listed. */
+    record KitFamily(String name, String source, String summary, List<String> members) {
+        public KitFamily {
+            members = List.copyOf(members);
+        }
+    }
+
+    /**
+     * One jar or zip of the plugins directory.
+     *
+     * @param state ENABLED or DISABLED
+     * @param requires the versions of plugin-api that it needs; empty if not declared
+     * @param kits the kits that the kit-host has loaded from it
+     * @param problem why it cannot be used; empty when it can
+     */
+    record Plugin(
+            String id, String version, String file, String state, String requires, List<String> kits, String problem) {
+        public Plugin {
+            kits = List.copyOf(kits);
+        }
+    }
+
+    /** A file that looks like a kit and cannot be used. */
+    record RefusedKit(String source, String reason) {}
+}

@@ -1,0 +1,185 @@
+package io.genericark.admin;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.history.OperationId;
+import io.genericark.core.kit.PushedFile;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import org.slf4j.event.Level;
+
+/** A client's request to a node. */
+public sealed interface AdminRequest {
+    /** A request that the node it names answers by itself, with or without quorum. Any node passes it on. */
+    sealed interface ToNode extends AdminRequest {
+        NodeId node();
+    }
+
+    /** Returns the committed state as applied on this node, and the node's own view. */
+    record Look() implements AdminRequest {}
+
+    /** The text of {@code ark status} for this terminal. The {@link StatusRenderer} defines the names of styles and languages. */
+    record Status(int width, String paint, String branches, String language) implements AdminRequest {}
+
+    /**
+     * Submit a command and wait for the result.
+     *
+     * @param timeoutMillis how long to wait for quorum and the answer
+     */
+    record Submit(Command command, long timeoutMillis) implements AdminRequest {}
+
+    /** A stream of events: those kept with a greater index first, then new ones as they are committed. */
+    record Watch(long afterIndex) implements AdminRequest {}
+
+    /**
+     * The latest operations that this node knows, without their steps.
+     *
+     * @param tag only those of this resource and its hierarchy; empty for all
+     * @param node only those that this node took part in; empty for all
+     * @param sinceMillis only those that went on at this time or later
+     * @param count how many at most
+     */
+    record Operations(String tag, String node, long sinceMillis, int count) implements AdminRequest {}
+
+    /** The operations with this id, with their steps: more than one only if this node has been in several clusters. */
+    record OneOperation(OperationId id) implements AdminRequest {}
+
+    /**
+     * The latest lines of a node's log.
+     *
+     * @param after only lines with a greater number; 0 for all
+     * @param before only lines with a smaller number
+     * @param level only lines of this level, or of a more severe one
+     * @param tag only lines that name this resource, or another one of its hierarchy; empty for all
+     * @param count how many at most; an answer has less when they are long
+     */
+    record Logs(NodeId node, long after, long before, long sinceMillis, Level level, String tag, int count)
+            implements ToNode {}
+
+    /**
+     * The latest requests for changes that a node was given.
+     *
+     * @param count how many at most
+     */
+    record Audit(NodeId node, long sinceMillis, int count) implements ToNode {}
+
+    /** The worst delays that a node has measured since then. */
+    record Measurements(NodeId node, long sinceMillis) implements ToNode {}
+
+    /** How the resources of a node are, and when it checked them. */
+    record Checks(NodeId node) implements ToNode {}
+
+    /** Have the owner of a resource in service run the kit's {@code recover}, as after a drift. Answered at once, like {@link Checks}. */
+    record Repair(NodeId node, Tag tag) implements ToNode {}
+
+    /** Begin to rehearse these resources on a node. Answered at once, like {@link Rehearsals}. */
+    record Rehearse(NodeId node, SortedSet<Tag> tags) implements ToNode {}
+
+    /** The results of a node's rehearsals. */
+    record Rehearsals(NodeId node) implements ToNode {}
+
+    /** The problems of the last rehearsal of these resources are intended. Answered like {@link Rehearsals}. */
+    record AcceptRehearsal(NodeId node, SortedSet<Tag> tags) implements ToNode {}
+
+    /** The kits that can be used on this node. */
+    record Kits() implements AdminRequest {}
+
+    /**
+     * One kit of this node by its full name: made on demand, or from the disk as it is now, even if its files have just been copied.
+     * Answered like {@link Kits}.
+     */
+    record OneKit(String name) implements AdminRequest {}
+
+    /**
+     * Push a kit from this node's scripts directory to other nodes, as it is on the disk now; answered like
+     * {@link Submit}.
+     *
+     * @param helpers files or directories to push in addition to what it may import, relative to the scripts directory
+     * @param to empty for all nodes, also those that join later
+     */
+    record PushKit(String name, List<String> helpers, SortedSet<NodeId> to, long timeoutMillis)
+            implements AdminRequest {
+        public PushKit {
+            helpers = List.copyOf(helpers);
+        }
+    }
+
+    /** The script kits of this node with their files, as they are on the disk now. */
+    record KitFiles() implements AdminRequest {}
+
+    /**
+     * Write a kit to this node's scripts directory, and push it to other nodes; answered like {@link Submit}.
+     *
+     * @param to empty for all nodes, also those that join later
+     */
+    record InstallKit(String name, SortedSet<NodeId> to, List<PushedFile> files, long timeoutMillis)
+            implements AdminRequest {
+        public InstallKit {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** Have a kit inspect a resource on this node, without changing anything. */
+    record Inspect(Tag tag, Inspection inspection) implements AdminRequest {}
+
+    /**
+     * Run the preflights of this node's resources now; the results are then in the cluster state. They run one after the other, each within
+     * the timeout of a check.
+     */
+    record Examine(Scope scope) implements AdminRequest {}
+
+    /**
+     * Form a new cluster of the nodes that are running and empty, although others are missing; the state of those is
+     * lost.
+     */
+    record FormCluster() implements AdminRequest {}
+
+    /** Shut another node down with the fencing kit. Answered when the kit has finished. */
+    record Fence(NodeId node) implements AdminRequest {}
+
+    /** Which preflights to run. */
+    enum Scope {
+        ALL,
+        /** Those whose kits use AWS. */
+        AWS
+    }
+
+    /** The printed time budget and the effective configuration. */
+    record Configuration() implements AdminRequest {}
+
+    /** The jars and zips of this node's plugins directory. */
+    record Plugins() implements AdminRequest {}
+
+    /**
+     * Change a plugin on this node, without disturbing what is in service.
+     *
+     * @param subject INSTALL, UPGRADE: the absolute path of a file of this machine; else the plugin's id or file name
+     */
+    record ChangePlugin(PluginChange change, String subject) implements AdminRequest {}
+
+    /** What to do with a plugin. */
+    enum PluginChange {
+        INSTALL,
+        UPGRADE,
+        ENABLE,
+        DISABLE,
+        UNINSTALL;
+
+        /** As people say it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The kinds of inspection. */
+    enum Inspection {
+        QUICK_CHECK,
+        DEEP_CHECK,
+        PLAN,
+        PREFLIGHT,
+        TRACE,
+        SNAPSHOT
+    }
+}

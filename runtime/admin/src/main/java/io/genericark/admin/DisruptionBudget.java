@@ -1,0 +1,121 @@
+package io.genericark.admin;
+
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Whether the cluster keeps quorum while one node is stopped, for an upgrade or a reboot. Pure.
+ *
+ * <p>When several nodes are about to be stopped at the same time, the order of the log decides: a node waits for those that were in
+ * maintenance, or stopping, before it was, and counts on the others to wait for it.
+ *
+ * @param report of the node that is asked
+ */
+public record DisruptionBudget(ClusterState state, NodeReport report) {
+    private static final long NOT_PLANNED = Long.MAX_VALUE;
+    private static final String MODE_EVENT = "{} is now {}";
+    private static final String STOP_EVENT = "{} is stopping";
+
+    /** The answer about one node. */
+    public sealed interface Answer {}
+
+    public record Now() implements Answer {}
+
+    /** Other voters have to come back first. */
+    public record Later(String why, String next) implements Answer {}
+
+    /** Not even when all others run. */
+    public record Never(String why, String next) implements Answer {}
+
+    /** Whether this node may be stopped. */
+    public Answer of(NodeId node) {
+        var store = state.store() == null ? 0 : 1;
+        var others = state.nodes().values().stream()
+                .filter(other -> !other.id().equals(node))
+                .toList();
+        var voters = others.size() + 1 + store;
+        if (voters > 1 && others.size() + store < state.majority()) {
+            return new Never(
+                    "there is no majority without " + node + ": the cluster has " + voters
+                            + " voters, so the other node would stop its services",
+                    "add a third vote, see docs/guides/two-nodes.md; or accept that: systemctl stop ark");
+        }
+        var away = others.stream().filter(other -> !staysWithout(node, other)).toList();
+        var votes = store == 0 ? 0 : report.store().votes();
+        var left = others.size() - away.size() + votes;
+        return voters == 1 || left >= state.majority() ? new Now() : later(node, away, left, voters, store > votes);
+    }
+
+    private Later later(NodeId node, List<ClusterNode> away, int left, int voters, boolean withoutStore) {
+        var reasons = away.stream().map(n -> n.id() + " is " + word(n)).collect(Collectors.joining(", "));
+        if (withoutStore) {
+            reasons += (reasons.isEmpty() ? "" : ", ") + "the store does not answer";
+        }
+        return new Later(
+                "without " + node + ", " + left + " of " + voters + " voters would run, and a majority is "
+                        + state.majority() + ": " + reasons,
+                away.isEmpty() ? "ark store" : next(away.getFirst()));
+    }
+
+    private static String next(ClusterNode away) {
+        return away.mode() == NodeMode.MAINTENANCE
+                ? "if nobody works on " + away.id() + ": start ark there; then: ark node maintenance " + away.id()
+                        + " off"
+                : "ark node show " + away.id();
+    }
+
+    private String word(ClusterNode node) {
+        if (node.mode() == NodeMode.MAINTENANCE) {
+            return "in maintenance";
+        }
+        return switch (node.presence()) {
+            case ABSENT -> "not there yet";
+            case LEFT -> "stopped";
+            case LOST -> "lost";
+            case LEAVING -> "stopping";
+            case JOINED -> "not answering";
+        };
+    }
+
+    /** Whether another node will run while this one is stopped. */
+    private boolean staysWithout(NodeId node, ClusterNode other) {
+        var planned = plannedAt(other);
+        return other.presence().mayAct()
+                && other.suspectedBy().isEmpty()
+                && answers(other.id())
+                && (planned == NOT_PLANNED || planned > plannedAt(node));
+    }
+
+    private boolean answers(NodeId node) {
+        return node.equals(report.node())
+                || report.peers().stream().anyMatch(p -> p.node().equals(node) && p.pathsUp() > 0);
+    }
+
+    private long plannedAt(NodeId node) {
+        var known = state.nodes().get(node);
+        return known == null ? NOT_PLANNED : plannedAt(known);
+    }
+
+    /** The index at which the log first knew that the node would be stopped; 0 when the event is no longer kept. */
+    private long plannedAt(ClusterNode node) {
+        if (node.mode() == NodeMode.MAINTENANCE) {
+            return latest(node, MODE_EVENT);
+        }
+        return node.presence() == MembershipState.LEAVING ? latest(node, STOP_EVENT) : NOT_PLANNED;
+    }
+
+    private long latest(ClusterNode node, String template) {
+        return state.events().stream()
+                .filter(event -> event.subject().equals(node.id().value())
+                        && event.message().template().startsWith(template))
+                .mapToLong(ClusterEvent::index)
+                .max()
+                .orElse(0);
+    }
+}

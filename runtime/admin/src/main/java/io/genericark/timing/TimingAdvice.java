@@ -1,0 +1,56 @@
+package io.genericark.timing;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Timing;
+import io.genericark.core.state.ClusterState;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * The shortest lease that would have carried the worst measured delay, with a reserve. Heartbeat and drift stay as they are. The fence budget
+ * only grows: how long the releases of the services take is not known before they are needed.
+ *
+ * @param neededLeaseMillis the lease that would just have carried the worst delay
+ * @param limit what keeps the advised lease from being shorter
+ */
+public record TimingAdvice(Timing advised, long neededLeaseMillis, Limit limit) {
+    private static final long STEP_MILLIS = 50;
+
+    /** What decides the advised lease. */
+    public enum Limit {
+        /** The worst delay, half as much again, and one more lost heartbeat. */
+        DELAYS,
+        /** No lease is shorter than three heartbeats. */
+        HEARTBEAT,
+        /** Within a lease, a node needs time to take the vote of the store. */
+        STORE,
+        /** Without measurements of every node, the lease does not get shorter. */
+        UNMEASURED
+    }
+
+    /** @param measured of the nodes that have answered */
+    public static TimingAdvice of(ClusterState state, Map<NodeId, Delays> measured) {
+        var present = state.timing();
+        var heartbeat = present.heartbeatMillis();
+        var worst = measured.values().stream().reduce(Delays.NONE, Delays::plus);
+        var needed = heartbeat + worst.delayMillis();
+        var isComplete = state.nodes().keySet().stream()
+                .allMatch(node -> measured.getOrDefault(node, Delays.NONE).measuredMillis() > 0);
+
+        var atLeast = new EnumMap<Limit, Long>(Limit.class);
+        atLeast.put(Limit.DELAYS, roundedUp(needed + worst.delayMillis() / 2 + heartbeat));
+        atLeast.put(Limit.HEARTBEAT, 3 * heartbeat);
+        atLeast.put(Limit.STORE, state.store() == null ? 0 : Timing.STORE.leaseMillis());
+        atLeast.put(Limit.UNMEASURED, isComplete ? 0 : present.leaseMillis());
+        var lease =
+                atLeast.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
+
+        var fence = Math.max(present.fenceMillis(), roundedUp(2 * worst.guardLateMillis()));
+        return new TimingAdvice(
+                new Timing(heartbeat, lease.getValue(), fence, present.driftPpm()), needed, lease.getKey());
+    }
+
+    private static long roundedUp(long millis) {
+        return Math.ceilDiv(millis, STEP_MILLIS) * STEP_MILLIS;
+    }
+}

@@ -1,0 +1,140 @@
+package io.genericark.alertsender;
+
+import io.genericark.alert.Alert;
+import io.genericark.alert.Attempts;
+import io.genericark.alert.Destination;
+import io.genericark.alert.Letter;
+import io.genericark.alert.Outbox;
+import io.genericark.alert.Outbox.Box;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Sends what waits in the outbox: to each destination one message after the other, to all of them at the same time, so that one that hangs
+ * delays no other. Ends when nothing is due soon.
+ */
+final class DeliveryRun {
+    private static final long LOOK_EVERY_MILLIS = 200;
+    private static final long SOON_MILLIS = 10_000;
+    private static final long GIVE_UP_MILLIS = 86_400_000;
+
+    /** So many alerts for one destination at a time become one message. */
+    private static final int STORM = 6;
+
+    private final Outbox outbox;
+    private final List<Destination> destinations;
+    private final Attempt attempt;
+    private final Clock clock;
+    private final Set<String> busy = new HashSet<>();
+
+    /** Sends one message; returns why it did not arrive. */
+    interface Attempt {
+        Optional<String> failure(Destination destination, Alert alert) throws InterruptedException;
+    }
+
+    /** The time of a run. */
+    interface Clock {
+        long nowMillis();
+    }
+
+    DeliveryRun(Outbox outbox, List<Destination> destinations, Attempt attempt, Clock clock) {
+        this.outbox = outbox;
+        this.destinations = destinations;
+        this.attempt = attempt;
+        this.clock = clock;
+    }
+
+    /** @param wanted false when nobody will take note of what is sent: then another node sends it */
+    void run(BooleanSupplier wanted) throws IOException, InterruptedException {
+        while (wanted.getAsBoolean() && (beginDue() || isBusy())) {
+            synchronized (this) {
+                wait(LOOK_EVERY_MILLIS);
+            }
+        }
+    }
+
+    private synchronized boolean isBusy() {
+        return !busy.isEmpty();
+    }
+
+    /** True while something is due soon. */
+    private boolean beginDue() throws IOException {
+        var waiting = outbox.list(Box.WAITING).stream().map(Letter::destination).collect(Collectors.toSet());
+        var soon = false;
+        for (var destination : destinations) {
+            if (waiting.contains(destination.name())) {
+                var now = clock.nowMillis();
+                var due = outbox.attempts(destination.name()).dueMillis(now);
+                soon |= due - now < SOON_MILLIS;
+                if (due <= now && begin(destination.name())) {
+                    Thread.ofVirtual().start(() -> deliver(destination));
+                }
+            }
+        }
+        return soon;
+    }
+
+    private synchronized boolean begin(String destination) {
+        return busy.add(destination);
+    }
+
+    private synchronized void end(String destination) {
+        busy.remove(destination);
+        notifyAll();
+    }
+
+    private void deliver(Destination destination) {
+        try {
+            var attempts = outbox.attempts(destination.name());
+            var waiting = outbox.list(Box.WAITING).stream()
+                    .filter(letter -> letter.destination().equals(destination.name()))
+                    .toList();
+            var together = waiting.size() >= STORM || attempts.isBusy(clock.nowMillis());
+            var alerts = read(together ? waiting : waiting.stream().limit(1).toList());
+            if (!alerts.isEmpty()) {
+                deliver(destination, alerts, attempts);
+            }
+        } catch (IOException e) {
+            System.err.println("cannot use " + outbox.directory() + ": " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            end(destination.name());
+        }
+    }
+
+    private void deliver(Destination destination, SortedMap<Letter, Alert> alerts, Attempts before)
+            throws IOException, InterruptedException {
+        var all = List.copyOf(alerts.values());
+        var failure = attempt.failure(destination, all.size() == 1 ? all.getFirst() : Alert.summary(all));
+        var now = clock.nowMillis();
+        var after = failure.isPresent() ? before.failed(failure.get(), now) : before.succeeded(now);
+        var givenUp = failure.isPresent() && now - after.failingSinceMillis() > GIVE_UP_MILLIS;
+        if (failure.isEmpty() || givenUp) {
+            for (var letter : alerts.keySet()) {
+                outbox.done(letter, givenUp ? Box.FAILED : Box.SENT);
+            }
+        }
+        outbox.save(destination.name(), after);
+    }
+
+    private SortedMap<Letter, Alert> read(List<Letter> letters) throws IOException {
+        var alerts = new TreeMap<Letter, Alert>(Letter.ORDER);
+        for (var letter : letters) {
+            var alert = outbox.read(letter, Box.WAITING);
+            if (alert.isPresent()) {
+                alerts.put(letter, alert.get());
+            } else {
+                outbox.done(letter, Box.FAILED); // damaged
+            }
+        }
+        return alerts;
+    }
+}

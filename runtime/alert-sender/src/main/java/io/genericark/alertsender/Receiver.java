@@ -1,0 +1,28 @@
+package io.genericark.alertsender;
+
+import com.typesafe.config.Config;
+import io.genericark.alert.Alert;
+import io.genericark.alert.Destination;
+import io.genericark.aws.AwsClients;
+import io.genericark.http.JdkHttp;
+
+/** Reaches one destination. For one thread. */
+interface Receiver {
+    /**
+     * Sends an alert. Blocks until it was accepted; the caller limits the time.
+     *
+     * @throws Exception when it was not; the message is for an operator
+     */
+    void send(Alert alert) throws Exception;
+
+    /** @param settings of the destination, with the text of its secrets */
+    static Receiver of(Destination destination, Config settings) {
+        return switch (destination.type()) {
+            case MAIL -> new MailReceiver(settings);
+            case WEBHOOK -> new WebhookReceiver(settings, new JdkHttp(System.getenv()));
+            case COMMAND -> new CommandReceiver(settings);
+            case SNS -> new SnsReceiver(settings, new AwsClients());
+            case SNMP -> new SnmpReceiver(settings);
+        };
+    }
+}

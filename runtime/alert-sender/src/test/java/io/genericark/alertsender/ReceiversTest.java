@@ -1,0 +1,271 @@
+package io.genericark.alertsender;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.alert.Alert;
+import io.genericark.alert.AlertKind;
+import io.genericark.alert.AlertsFile;
+import io.genericark.alert.Destination;
+import io.genericark.aws.AwsClients;
+import io.genericark.core.Severity;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.snmp4j.CommandResponder;
+import org.snmp4j.CommandResponderEvent;
+import org.snmp4j.MessageDispatcherImpl;
+import org.snmp4j.PDU;
+import org.snmp4j.Snmp;
+import org.snmp4j.mp.MPv2c;
+import org.snmp4j.mp.MPv3;
+import org.snmp4j.security.AuthHMAC192SHA256;
+import org.snmp4j.security.PrivAES128;
+import org.snmp4j.security.SecurityProtocols;
+import org.snmp4j.security.USM;
+import org.snmp4j.security.UsmUser;
+import org.snmp4j.smi.Address;
+import org.snmp4j.smi.OctetString;
+import org.snmp4j.smi.UdpAddress;
+import org.snmp4j.transport.DefaultUdpTransportMapping;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import tools.jackson.databind.json.JsonMapper;
+
+@Tag("ci")
+class ReceiversTest {
+    private static final String SENTENCE =
+            "[prod] OK: web failed over from node-a to node-b in 2.1 s: node-a is lost. Next: ark history 4713";
+    private static final Alert MOVED = alert("web failed over from node-a to node-b in 2.1 s");
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private static Alert alert(String what) {
+        return new Alert(
+                "4713",
+                AlertKind.FAILOVER,
+                Alert.State.ENDED,
+                Severity.WARNING,
+                "prod",
+                "node-b",
+                "web",
+                what,
+                "node-a is lost",
+                "ark history 4713",
+                1_766_600_000_000L,
+                1_766_600_002_100L,
+                List.of());
+    }
+
+    private Destination destination(String settings) throws Exception {
+        return AlertsFile.read(
+                        Files.writeString(directory.resolve("alerts.conf"), "destinations = [ { " + settings + " } ]"))
+                .getFirst();
+    }
+
+    private Optional<String> send(String settings, Alert alert) throws Exception {
+        return new Delivery(directory, 20_000).failure(destination(settings), alert);
+    }
+
+    private void secret(String name, String text) throws IOException {
+        var file = Files.writeString(directory.resolve(name), text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void aMailHasOneSubjectAndNoHeaderOfAnybodyElse() throws Exception {
+        try (var server = new SmtpSink()) {
+            var settings = "type = mail, to = [\"ops@example.com\", \"Nacht <n@example.com>\"], server = \""
+                    + server.address() + "\"";
+            assertThat(send(settings, alert("wéb failed\r\nBcc: all@example.com\r\n\r\nHello")))
+                    .isEmpty();
+            assertThat(server.mails).singleElement().satisfies(mail -> {
+                assertThat(mail)
+                        .contains(
+                                "RCPT TO:<ops@example.com>",
+                                "RCPT TO:<n@example.com>",
+                                "Auto-Submitted: auto-generated")
+                        .contains("Message-ID: <4713.ended.1766600000000@prod.ark>")
+                        .contains("References: <4713.begun.1766600000000@prod.ark>");
+                assertThat(mail.lines()).noneMatch(line -> line.startsWith("Bcc:") || line.equals("Hello"));
+            });
+        }
+    }
+
+    @Test
+    void aPasswordIsNotSentWithoutEncryption() throws Exception {
+        secret("smtp", "geheim-1234\n");
+        try (var server = new SmtpSink()) {
+            var settings = "type = mail, to = x, user = ark, password = \"secret:smtp\", server = \"" + server.address()
+                    + "\"";
+            assertThat(send(settings, MOVED))
+                    .hasValueSatisfying(why -> assertThat(why).contains("STARTTLS"));
+            assertThat(server.mails).isEmpty();
+        }
+    }
+
+    @Test
+    void aWebhookGetsSignedJsonWithATextForChats() throws Exception {
+        secret("key", "abc");
+        try (var server = new HttpSink(204, "")) {
+            var settings = "type = webhook, url = \"" + server.url()
+                    + "\", signing-key = \"secret:key\", headers { X-Team = ops }";
+            assertThat(send(settings, MOVED)).isEmpty();
+            var request = server.requests.getFirst();
+            var json = JsonMapper.shared().readTree(request.body());
+            assertThat(json.get("format").asString()).isEqualTo("ark.alert/1");
+            assertThat(json.get("text").asString()).isEqualTo(SENTENCE);
+            assertThat(json.get("id").asString()).isEqualTo("4713");
+            assertThat(request.headers().getFirst("X-Team")).isEqualTo("ops");
+            assertThat(request.headers().getFirst("X-Ark-Signature")).matches("sha256=[0-9a-f]{64}");
+
+            assertThat(send("type = webhook, format = text, url = \"" + server.url() + "\"", MOVED))
+                    .isEmpty();
+            assertThat(JsonMapper.shared().readTree(server.requests.getLast().body()))
+                    .isEqualTo(JsonMapper.shared().createObjectNode().put("text", SENTENCE));
+            assertThat(send("type = webhook, format = teams, url = \"" + server.url() + "\"", MOVED))
+                    .isEmpty();
+            assertThat(JsonMapper.shared()
+                            .readTree(server.requests.getLast().body())
+                            .at("/attachments/0/content/body/0/text")
+                            .asString())
+                    .isEqualTo(SENTENCE);
+        }
+    }
+
+    @Test
+    void aReasonNamesNoSecret() throws Exception {
+        try (var server = new HttpSink(403, "no access with /token-0815")) {
+            secret("chat", server.url() + "token-0815");
+            secret("header", "token-0815");
+            assertThat(send("type = webhook, url = \"secret:chat\", headers { X-Key = \"secret:header\" }", MOVED))
+                    .contains("it answers 403 no access with /***");
+            assertThat(send("type = webhook, url = \"secret:none\"", MOVED))
+                    .hasValueSatisfying(
+                            why -> assertThat(why).contains("secret 'none' cannot be used", "does not exist"));
+        }
+    }
+
+    @Test
+    void aCommandHasTheAlertInItsEnvironmentAndOnItsInput() throws Exception {
+        var program = directory.resolve("page.sh");
+        Files.writeString(program, """
+                #!/bin/sh
+                echo "$1 $ARK_ALERT_KIND $ARK_ALERT_STATE $ARK_ALERT_TEXT" >"$0.out"
+                cat >>"$0.out"
+                sleep 60 &
+                [ "$1" = night ] || { echo "nobody is on duty"; exit 3; }
+                """);
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        assertThat(send("type = command, command = [\"" + program + "\", night]", MOVED))
+                .isEmpty();
+        assertThat(Files.readAllLines(directory.resolve("page.sh.out")))
+                .hasSize(2)
+                .startsWith("night failover ended OK: web failed over from node-a to node-b in 2.1 s: node-a is lost")
+                .last()
+                .asString()
+                .startsWith("{\"format\":\"ark.alert/1\"");
+        assertThat(send("type = command, command = \"" + program + "\"", MOVED))
+                .contains(program + " ended with 3: nobody is on duty");
+    }
+
+    @Test
+    void aTopicGetsTextAndAttributes() throws Exception {
+        try (var server = new HttpSink(
+                        200,
+                        "<PublishResponse><PublishResult><MessageId>1</MessageId></PublishResult></PublishResponse>");
+                var clients = new AwsClients(StaticCredentialsProvider.create(AwsBasicCredentials.create("a", "b")))) {
+            var topic = destination("type = sns, topic = \"arn:aws:sns:eu-west-1:123456789012:ops.fifo\", endpoint = \""
+                    + server.url() + "\"");
+            new SnsReceiver(topic.settings(), clients).send(alert("wéb failed over"));
+            assertThat(URLDecoder.decode(server.requests.getFirst().body(), StandardCharsets.UTF_8))
+                    .contains(
+                            "Action=Publish",
+                            "Subject=prod OK: w?b failed over: node-a is lost",
+                            "Message=[prod] OK: wéb failed")
+                    .contains("MessageDeduplicationId=4713-ended", "MessageGroupId=prod");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "community = ops",
+                "community = ops, confirmed = yes",
+                "user = ark, auth-password = \"secret:auth\", privacy-password = \"secret:privacy\"",
+            })
+    void aTrapHasTheObjectsOfTheMib(String settings) throws Exception {
+        secret("auth", "authentication");
+        secret("privacy", "confidential");
+        var received = new LinkedBlockingQueue<PDU>();
+        var usm = new USM(SecurityProtocols.getInstance().addDefaultProtocols(), new OctetString("receiver"), 1);
+        usm.addUser(new UsmUser(
+                new OctetString("ark"),
+                AuthHMAC192SHA256.ID,
+                new OctetString("authentication"),
+                PrivAES128.ID,
+                new OctetString("confidential")));
+        var dispatcher = new MessageDispatcherImpl();
+        dispatcher.addMessageProcessingModel(new MPv2c());
+        dispatcher.addMessageProcessingModel(new MPv3(usm));
+        var transport = new DefaultUdpTransportMapping(new UdpAddress(InetAddress.getLoopbackAddress(), 0));
+        try (var receiver = new Snmp(dispatcher, transport)) {
+            receiver.addCommandResponder(new CommandResponder() {
+                @Override
+                public <A extends Address> void processPdu(CommandResponderEvent<A> event) {
+                    received.add(event.getPDU());
+                    confirm(receiver, event);
+                }
+            });
+            receiver.listen();
+            var port = transport.getListenAddress().getPort();
+            assertThat(send("type = snmp, host = \"127.0.0.1:" + port + "\", " + settings, MOVED))
+                    .isEmpty();
+            var trap = received.poll(20, TimeUnit.SECONDS);
+            assertThat(trap)
+                    .isNotNull()
+                    .satisfies(pdu -> assertThat(pdu.getVariableBindings())
+                            .hasSize(10)
+                            .extracting(binding -> binding.getOid() + " = " + binding.toValueString())
+                            .contains(
+                                    "1.3.6.1.6.3.1.1.4.1.0 = 1.3.6.1.4.1.32473.1.0.2",
+                                    "1.3.6.1.4.1.32473.1.1.1.0 = 4713",
+                                    "1.3.6.1.4.1.32473.1.1.7.0 = " + SENTENCE));
+        }
+    }
+
+    private static <A extends Address> void confirm(Snmp receiver, CommandResponderEvent<A> event) {
+        if (event.getPDU().getType() != PDU.INFORM) {
+            return;
+        }
+        var answer = new PDU(event.getPDU());
+        answer.setType(PDU.RESPONSE);
+        try {
+            receiver.getMessageDispatcher()
+                    .returnResponsePdu(
+                            event.getMessageProcessingModel(),
+                            event.getSecurityModel(),
+                            event.getSecurityName(),
+                            event.getSecurityLevel(),
+                            answer,
+                            event.getMaxSizeResponsePDU(),
+                            event.getStateReference(),
+                            new org.snmp4j.mp.StatusInformation());
+        } catch (org.snmp4j.MessageException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

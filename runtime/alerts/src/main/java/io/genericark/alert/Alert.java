@@ -1,0 +1,141 @@
+package io.genericark.alert;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Severity;
+import java.util.List;
+
+/**
+ * One message to people: something has begun, or it is over.
+ *
+ * @param id of the incident, the same in all its messages and on all nodes
+ * @param node which node sends it
+ * @param subject the resource or node that it is about
+ * @param next the command to type next; may be empty
+ * @param atMillis when the incident began
+ * @param endMillis when it ended; 0 while it goes on
+ * @param alerts those that a summary stands for
+ */
+public record Alert(
+        String id,
+        AlertKind kind,
+        State state,
+        Severity severity,
+        String cluster,
+        String node,
+        String subject,
+        String what,
+        String why,
+        String next,
+        long atMillis,
+        long endMillis,
+        List<Alert> alerts) {
+    private static final int MOST_LISTED = 50;
+
+    /** Whether the incident goes on. */
+    public enum State {
+        BEGUN,
+        ENDED
+    }
+
+    public Alert {
+        alerts = List.copyOf(alerts);
+    }
+
+    public static Alert begun(String id, AlertKind kind, String subject, Diagnostic text, long atMillis) {
+        return of(id, kind, State.BEGUN, subject, text, atMillis, 0);
+    }
+
+    public static Alert ended(
+            String id, AlertKind kind, String subject, Diagnostic text, long atMillis, long endMillis) {
+        return of(id, kind, State.ENDED, subject, text, atMillis, endMillis);
+    }
+
+    private static Alert of(
+            String id, AlertKind kind, State state, String subject, Diagnostic text, long atMillis, long endMillis) {
+        return new Alert(
+                id,
+                kind,
+                state,
+                text.severity(),
+                "",
+                "",
+                subject,
+                text.what(),
+                text.why(),
+                text.next(),
+                atMillis,
+                endMillis,
+                List.of());
+    }
+
+    /** To try a destination. */
+    public static Alert test(String cluster, String node, long nowMillis) {
+        var text = new Diagnostic(
+                Severity.INFO, "this is a test message from " + node, "somebody has typed 'ark alert test'", "");
+        return ended("test-" + nowMillis, AlertKind.TEST, node, text, nowMillis, nowMillis)
+                .from(cluster, node);
+    }
+
+    /** One message for many, with the worst severity among them and the text of the newest. */
+    public static Alert summary(List<Alert> alerts) {
+        var last = alerts.getLast();
+        var worst =
+                alerts.stream().map(Alert::severity).max(Severity::compareTo).orElse(last.severity);
+        var open = alerts.stream().anyMatch(alert -> alert.state == State.BEGUN);
+        return new Alert(
+                last.id + "-summary",
+                AlertKind.SUMMARY,
+                open ? State.BEGUN : State.ENDED,
+                worst,
+                last.cluster,
+                last.node,
+                last.cluster,
+                alerts.size() + " alerts",
+                "they came too fast for a message each",
+                "ark history",
+                alerts.getFirst().atMillis,
+                open ? 0 : last.endMillis,
+                alerts.subList(Math.max(0, alerts.size() - MOST_LISTED), alerts.size()));
+    }
+
+    public Alert from(String sendingCluster, String sendingNode) {
+        return new Alert(
+                id,
+                kind,
+                state,
+                severity,
+                sendingCluster,
+                sendingNode,
+                subject,
+                what,
+                why,
+                next,
+                atMillis,
+                endMillis,
+                alerts);
+    }
+
+    /** One line for a person: how it stands, what it is, and why. */
+    public String line() {
+        return oneLine(label() + ": " + (why.isEmpty() ? what : what + ": " + why));
+    }
+
+    /** The line with the cluster before it and the next command after it; that of a summary has all its alerts. */
+    public String text() {
+        var text = new StringBuilder("[" + oneLine(cluster) + "] " + line());
+        alerts.forEach(alert -> text.append('\n').append(alert.line()));
+        return next.isEmpty() ? text.toString() : text + (alerts.isEmpty() ? ". " : "\n") + "Next: " + oneLine(next);
+    }
+
+    private String label() {
+        if (kind == AlertKind.TEST) {
+            return "TEST";
+        }
+        return state == State.ENDED && severity != Severity.INFO ? "OK" : severity.name();
+    }
+
+    /** Names and reasons come from users and programs: a line break in them must not begin another line. */
+    public static String oneLine(String text) {
+        return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ").strip();
+    }
+}

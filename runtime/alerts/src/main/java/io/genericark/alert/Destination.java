@@ -1,0 +1,85 @@
+package io.genericark.alert;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.genericark.api.KitException;
+import io.genericark.core.Severity;
+import io.genericark.kitclient.secrets.Masking;
+import io.genericark.kitclient.secrets.SecretParameters;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Somebody who gets alerts.
+ *
+ * @param severity the least severity of what it gets
+ * @param kinds what it gets; empty for everything
+ * @param settings those of its type, complete; secrets are names
+ */
+public record Destination(String name, DestinationType type, Severity severity, Set<AlertKind> kinds, Config settings) {
+    private static final String UNREACHED = "alerts do not reach ";
+
+    public Destination {
+        kinds = Set.copyOf(kinds);
+    }
+
+    /** It need not be told that it could not be reached. */
+    public boolean wants(Alert alert) {
+        return alert.severity().compareTo(severity) >= 0
+                && (kinds.isEmpty() || kinds.contains(alert.kind()))
+                && !alert.what().endsWith(unreached());
+    }
+
+    /** The problem that it cannot be reached. */
+    public String unreached() {
+        return UNREACHED + name;
+    }
+
+    /** Whom it reaches, without what may be secret in it. */
+    public String address() {
+        var text = String.join(" ", texts(type.address()));
+        if (type != DestinationType.WEBHOOK || SecretParameters.secretIn(text).isPresent()) {
+            return text;
+        }
+        try {
+            return String.valueOf(URI.create(text).getHost());
+        } catch (IllegalArgumentException e) {
+            return "not a URL";
+        }
+    }
+
+    private Collection<String> texts(String setting) {
+        return settings.getValue(setting).unwrapped() instanceof Collection<?> list
+                ? list.stream().map(String::valueOf).toList()
+                : Set.of(settings.getString(setting));
+    }
+
+    /** What is wrong with the secrets that it needs on this node. */
+    public Collection<KitException> problems(Path secretsDir) {
+        return new SecretParameters(parameters(), secretsDir).problems().values();
+    }
+
+    /** Its settings with the text of the secrets, which is masked from now on. Blocks on the disk. */
+    public Config withSecrets(Path secretsDir, Masking masking) throws KitException {
+        var given = parameters();
+        var complete = settings;
+        for (var value : new SecretParameters(given, secretsDir).read(masking).entrySet()) {
+            if (!value.getValue().equals(given.get(value.getKey()))) {
+                complete = complete.withValue(value.getKey(), ConfigValueFactory.fromAnyRef(value.getValue()));
+            }
+        }
+        return complete;
+    }
+
+    private Map<String, String> parameters() {
+        var parameters = new TreeMap<String, String>();
+        settings.entrySet()
+                .forEach(setting -> parameters.put(
+                        setting.getKey(), String.valueOf(setting.getValue().unwrapped())));
+        return parameters;
+    }
+}

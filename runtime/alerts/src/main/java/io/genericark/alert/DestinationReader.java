@@ -1,0 +1,198 @@
+package io.genericark.alert;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
+import io.genericark.config.FurtherFile;
+import io.genericark.core.Severity;
+import io.genericark.kitclient.secrets.SecretParameters;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the destinations of one file, one after the other. */
+final class DestinationReader {
+    private static final Config KNOWN =
+            ConfigFactory.parseResources(DestinationReader.class, "/io/genericark/alert/destinations.conf");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
+    private static final int MOST = 16;
+    private static final Set<String> SECRET = Set.of("password", "auth-password", "privacy-password", "signing-key");
+
+    private final FurtherFile file;
+    private final List<Destination> found = new ArrayList<>();
+
+    DestinationReader(FurtherFile file) {
+        this.file = file;
+    }
+
+    /** The settings of a type with their default values. */
+    static ConfigObject defaults(DestinationType type) {
+        return KNOWN.getObject(type.word());
+    }
+
+    List<Destination> found() {
+        return List.copyOf(found);
+    }
+
+    void read(ConfigValue value) {
+        if (!(value instanceof ConfigObject written)) {
+            file.error(
+                    value.origin(),
+                    "a destination is not in braces",
+                    "it has several settings",
+                    "write { type = mail, to = \"ops@example.com\" }");
+            return;
+        }
+        choice(written, "type", Arrays.asList(DestinationType.values()), DestinationType::word)
+                .ifPresentOrElse(type -> read(written, type), () -> noType(written));
+    }
+
+    private void noType(ConfigObject written) {
+        if (!written.containsKey("type")) {
+            file.error(
+                    written.origin(),
+                    "a destination has no type",
+                    "valid types are " + words(Arrays.asList(DestinationType.values()), DestinationType::word),
+                    "set type");
+        }
+    }
+
+    private void read(ConfigObject written, DestinationType type) {
+        var ofType = defaults(type);
+        file.requireKnown(written, KNOWN.getObject("any").withFallback(ofType));
+        var settings = new TreeMap<String, ConfigValue>();
+        written.forEach((key, value) -> {
+            var byDefault = ofType.get(key);
+            if (byDefault != null) {
+                check(key, value, byDefault.valueType());
+                settings.put(key, value);
+            }
+        });
+        if (!written.containsKey(type.address())) {
+            file.error(
+                    written.origin(),
+                    "a destination has no " + type.address(),
+                    "it is of type " + type.word(),
+                    "set " + type.address());
+        }
+        found.add(new Destination(
+                name(written, type),
+                type,
+                choice(written, "severity", Arrays.asList(Severity.values()), DestinationReader::word)
+                        .orElse(Severity.WARNING),
+                kinds(written),
+                ConfigValueFactory.fromMap(settings).withFallback(ofType).toConfig()));
+    }
+
+    private static String word(Severity severity) {
+        return severity.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Destinations without a name are called like their type. */
+    private String name(ConfigObject written, DestinationType type) {
+        var taken = found.stream().map(Destination::name).collect(Collectors.toSet());
+        var given = written.get("name");
+        var name = given == null
+                ? Stream.iterate(1, i -> i + 1)
+                        .map(i -> i == 1 ? type.word() : type.word() + "-" + i)
+                        .filter(free -> !taken.contains(free))
+                        .findFirst()
+                        .orElseThrow()
+                : String.valueOf(given.unwrapped());
+        if (!NAME.matcher(name).matches()) {
+            file.error(
+                    written.origin(),
+                    "'" + name + "' cannot be the name of a destination",
+                    "a name has 1-32 letters, digits, '.', '_' or '-'",
+                    "choose another one");
+        } else if (taken.contains(name)) {
+            file.error(
+                    written.origin(), "two destinations are called " + name, "names are unique", "rename one of them");
+        } else if (taken.size() == MOST) {
+            file.error(
+                    written.origin(),
+                    "there are more than " + MOST + " destinations",
+                    "nodes tell each other what each of them has got",
+                    "use a mailing list or a command");
+        }
+        return name;
+    }
+
+    private Set<AlertKind> kinds(ConfigObject written) {
+        var all =
+                Arrays.stream(AlertKind.values()).filter(AlertKind::canBeChosen).toList();
+        var value = written.get("kinds");
+        var values = value instanceof ConfigList list
+                ? List.copyOf(list)
+                : Stream.ofNullable(value).toList();
+        var kinds = new TreeSet<AlertKind>();
+        values.forEach(each -> choice(each, "kinds", all, AlertKind::word).ifPresent(kinds::add));
+        return kinds;
+    }
+
+    /** Empty when it is not set. */
+    private <T> Optional<T> choice(ConfigObject written, String key, List<T> all, Function<T, String> word) {
+        return Optional.ofNullable(written.get(key)).flatMap(value -> choice(value, key, all, word));
+    }
+
+    private <T> Optional<T> choice(ConfigValue value, String key, List<T> all, Function<T, String> word) {
+        var text = String.valueOf(value.unwrapped()).strip();
+        var chosen = all.stream()
+                .filter(each -> word.apply(each).equalsIgnoreCase(text))
+                .findFirst();
+        if (chosen.isEmpty()) {
+            file.error(
+                    value.origin(),
+                    key + " is '" + text + "'",
+                    "valid values are " + words(all, word),
+                    "choose one of them");
+        }
+        return chosen;
+    }
+
+    private static <T> String words(List<T> all, Function<T, String> word) {
+        return all.stream().map(word).collect(Collectors.joining(", "));
+    }
+
+    /** @param like the type of the default value */
+    private void check(String key, ConfigValue value, ConfigValueType like) {
+        var one = value.atKey(key);
+        try {
+            var _ = switch (like) {
+                case BOOLEAN -> one.getBoolean(key);
+                case NUMBER -> one.getInt(key);
+                case LIST -> value.valueType() == ConfigValueType.LIST ? one.getStringList(key) : one.getString(key);
+                case STRING -> one.getString(key);
+                case NULL, OBJECT -> one.getObject(key);
+            };
+        } catch (ConfigException e) {
+            file.error(value.origin(), key + " cannot be read", String.valueOf(e.getMessage()), "fix its value");
+            return;
+        }
+        var text = Objects.toString(value.unwrapped(), "");
+        if (text.isBlank()) {
+            file.error(value.origin(), key + " is empty", "this is no value", "set it, or delete the line");
+        } else if (SECRET.contains(key) && SecretParameters.secretIn(text).isEmpty()) {
+            file.error(
+                    value.origin(),
+                    key + " is not the name of a secret",
+                    "secrets are in files of their own, which only the node can read",
+                    "write it into a file of ark.kits.secrets-dir, and here " + key + " = \"secret:FILE\"");
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.genericark.alert;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The files by which a node hands alerts over to the process that sends them.
+ *
+ * <pre>
+ * destinations.conf                 the valid settings
+ * waiting/, sent/, failed/          a file for each alert and destination; only the last ones of the latter two are kept
+ * attempts/DESTINATION.json         how it went lately
+ * </pre>
+ *
+ * Every change is one rename, so that neither side sees half a file. Blocks on the disk.
+ */
+public final class Outbox {
+    private static final int KEPT = 50;
+
+    private final Path directory;
+
+    /** Where a letter is. */
+    public enum Box {
+        WAITING,
+        SENT,
+        /** Given up. */
+        FAILED;
+
+        String directory() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public Outbox(Path directory) {
+        this.directory = directory;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** The copy of the valid settings. */
+    public Path destinations() {
+        return directory.resolve("destinations.conf");
+    }
+
+    public void write(List<Destination> destinations) throws IOException {
+        replace(destinations(), AlertsFile.text(destinations));
+    }
+
+    /** In the order in which they came. */
+    public List<Letter> list(Box box) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve(box.directory()))) {
+            return files.flatMap(file -> Letter.of(file).stream())
+                    .sorted(Letter.ORDER)
+                    .toList();
+        } catch (NoSuchFileException none) {
+            return List.of();
+        }
+    }
+
+    /** Empty when it is gone, or damaged. */
+    public Optional<Alert> read(Letter letter, Box box) throws IOException {
+        try {
+            return Optional.of(AlertJson.read(Files.readString(file(letter, box))));
+        } catch (NoSuchFileException | JacksonException e) {
+            return Optional.empty();
+        }
+    }
+
+    public void put(Letter letter, Alert alert) throws IOException {
+        replace(file(letter, Box.WAITING), AlertJson.document(alert));
+    }
+
+    public void withdraw(Letter letter) throws IOException {
+        Files.deleteIfExists(file(letter, Box.WAITING));
+    }
+
+    /** A letter was sent, or given up. */
+    public void done(Letter letter, Box box) throws IOException {
+        Files.createDirectories(directory.resolve(box.directory()));
+        try {
+            Files.move(
+                    file(letter, Box.WAITING),
+                    file(letter, box),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (NoSuchFileException withdrawn) {
+            Files.deleteIfExists(file(letter, Box.WAITING));
+        }
+    }
+
+    /** Deletes the oldest of these letters, of which the node has taken note. */
+    public void trim(List<Letter> noted, Box box) throws IOException {
+        for (var old : noted.subList(0, Math.max(0, noted.size() - KEPT))) {
+            Files.deleteIfExists(file(old, box));
+        }
+    }
+
+    public Attempts attempts(String destination) throws IOException {
+        try {
+            return AlertJson.MAPPER.readValue(Files.readString(attemptsFile(destination)), Attempts.class);
+        } catch (NoSuchFileException | JacksonException e) {
+            return Attempts.NONE;
+        }
+    }
+
+    public void save(String destination, Attempts attempts) throws IOException {
+        replace(attemptsFile(destination), AlertJson.MAPPER.writeValueAsString(attempts));
+    }
+
+    private Path attemptsFile(String destination) {
+        return directory.resolve("attempts").resolve(destination + ".json");
+    }
+
+    private Path file(Letter letter, Box box) {
+        return directory.resolve(box.directory()).resolve(letter.fileName());
+    }
+
+    /** A reader sees the old text or the new one. */
+    static void replace(Path file, String text) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        var next = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.writeString(next, text);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The version of this build.
+ */
+@org.jspecify.annotations.NullMarked
+package io.genericark.build;

@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.genericark</groupId>
+    <artifactId>runtime</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>runtime-config</artifactId>
+  <name>runtime/config</name>
+  <description>Reads and checks ark.conf.</description>
+
+  <dependencies>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-store</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-base</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

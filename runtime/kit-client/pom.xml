@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.genericark</groupId>
+    <artifactId>runtime</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>runtime-kit-client</artifactId>
+  <name>runtime/kit-client</name>
+  <description>How the other processes start a kit-host and talk to it.</description>
+
+  <dependencies>
+    <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-guard</artifactId></dependency>
+    <dependency><groupId>org.pf4j</groupId><artifactId>pf4j</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-base</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,257 @@
+package io.genericark.kitclient;
+
+import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.HostExit;
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kitclient.protocol.ToHost;
+import io.genericark.kitclient.protocol.Wire;
+import io.genericark.process.ControlGroups;
+import io.genericark.process.JavaOptions;
+import io.genericark.process.Mark;
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.NodePriority;
+import io.genericark.release.ReleaseCommand;
+import io.genericark.text.BoundedLines;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A kit-host in a child process. The caller never blocks: a thread writes messages from a bounded queue. A full queue or a
+ * broken pipe means that the host no longer works, and kills it. Thread-safe.
+ */
+public final class KitHostClient implements KitHost {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KitHostClient.class);
+    private static final int QUEUE = 1_024;
+    private static final int LOG_LINES_PER_SECOND = 100;
+    private static final int MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_LOG_LINE_BYTES = 4 * 1024;
+    private static final Duration END_ACTIONS_WITHIN = Duration.ofSeconds(2);
+    private static final Duration LAST_WORDS = Duration.ofMillis(500);
+
+    private final String hostId = UUID.randomUUID().toString();
+    private final List<Mark> groups;
+    private final Process process;
+    private final KitHostListener listener;
+    private final BlockingQueue<ToHost> queue = new ArrayBlockingQueue<>(QUEUE);
+    private final Map<Long, ActionRequest> running = new ConcurrentSkipListMap<>();
+    private final AtomicReference<@Nullable String> deathCause = new AtomicReference<>();
+    private final Object saying = new Object();
+    private boolean dead; // under saying
+
+    private KitHostClient(KitHostLaunch launch, KitHostListener listener) throws IOException {
+        this.groups = List.of(launch.guard(), new Mark("ARK_HOST", hostId));
+        List<String> command = launch.command(hostId);
+        ProcessBuilder builder = new ProcessBuilder(ControlGroups.make(groups)
+                .map(group -> ControlGroups.entering(group, command))
+                .orElse(command));
+        launch.guard().putInto(builder.environment());
+        JavaOptions.hide(builder.environment());
+        this.process = NodePriority.startOrdinary(builder);
+        this.listener = listener;
+    }
+
+    /**
+     * Starts a kit-host. {@code onReady} follows when its kits are loaded; actions that were started before wait in the host.
+     *
+     * @throws IOException when the process cannot be started
+     */
+    public static KitHostClient start(KitHostLaunch launch, KitHostListener listener) throws IOException {
+        KitHostClient client = new KitHostClient(launch, listener);
+        Thread writer = thread("write", client::write);
+        thread("log", client::passOnLog);
+        Thread reader = thread("read", client::read);
+        thread("watch", () -> client.watch(reader, writer));
+        return client;
+    }
+
+    /** The process, for the guard and for display. */
+    public long pid() {
+        return process.pid();
+    }
+
+    @Override
+    public void start(ActionRequest request) {
+        running.put(request.actionId(), request);
+        send(new ToHost.Start(request));
+    }
+
+    @Override
+    public void cancel(long actionId) {
+        send(new ToHost.Cancel(actionId));
+    }
+
+    @Override
+    public void leaseUntil(long boottimeNanos) {
+        send(new ToHost.Lease(boottimeNanos));
+    }
+
+    @Override
+    public void longestCall(long millis) {
+        send(new ToHost.LongestCall(millis));
+    }
+
+    @Override
+    public void whenOrphaned(ReleaseCommand command) {
+        send(new ToHost.WhenOrphaned(command));
+    }
+
+    @Override
+    public void prepare(SortedSet<String> kits) {
+        send(new ToHost.Prepare(kits));
+    }
+
+    @Override
+    public void describe() {
+        send(new ToHost.Describe());
+    }
+
+    @Override
+    public void describeKit(long number, String name) {
+        send(new ToHost.DescribeKit(number, name));
+    }
+
+    @Override
+    public void end() {
+        end("the node stopped it");
+    }
+
+    private void end(String cause) {
+        deathCause.compareAndSet(null, cause);
+        process.destroyForcibly();
+    }
+
+    private void send(ToHost message) {
+        if (!queue.offer(message)) {
+            end("it stopped reading messages (" + QUEUE + " are queued)");
+        }
+    }
+
+    private void write() {
+        try (OutputStream out = process.getOutputStream()) {
+            while (true) {
+                out.write((Wire.line(queue.take()) + "\n").getBytes(StandardCharsets.UTF_8));
+                out.flush();
+            }
+        } catch (IOException e) {
+            LOG.debug("pipe to kit-host: {}", e.toString());
+            process.destroyForcibly();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void read() {
+        try (BoundedLines lines = new BoundedLines(process.getInputStream(), MAX_MESSAGE_BYTES)) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                take(line);
+            }
+        } catch (IOException e) {
+            LOG.debug("pipe from kit-host: {}", e.toString());
+        }
+        process.destroyForcibly(); // it cannot work without its pipe
+    }
+
+    private void take(String line) {
+        FromHost message;
+        try {
+            message = Wire.fromHost(line);
+        } catch (IllegalArgumentException e) {
+            LOG.warn("kit-host: a kit wrote to the pipe of the protocol; the line was dropped");
+            return;
+        }
+        synchronized (saying) {
+            if (!dead) {
+                hear(message);
+            }
+        }
+    }
+
+    private void hear(FromHost message) {
+        switch (message) {
+            case FromHost.Ready ready -> listener.onReady(ready);
+            case FromHost.Described described -> listener.onDescribed(described);
+            case FromHost.Finished finished -> {
+                running.remove(finished.actionId());
+                listener.onFinished(finished);
+            }
+            case FromHost.LogLine logLine -> listener.onLog(logLine);
+        }
+    }
+
+    /** Waits for the end of the process, not of the pipe, which a child of a kit might keep open. */
+    private void watch(Thread reader, Thread writer) {
+        process.onExit().join();
+        writer.interrupt();
+        try {
+            reader.join(LAST_WORDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        String doing = endActions();
+        String cause = deathCause.get();
+        String reason = cause == null ? HostExit.describe(process.exitValue()) : cause;
+        synchronized (saying) {
+            dead = true;
+            listener.onDied("kit-host ended: " + reason + doing);
+        }
+    }
+
+    /** Kills what the host and its running actions have started, and returns which actions those were. */
+    private String endActions() {
+        end(MarkedContext.hostMark(hostId));
+        StringBuilder doing = new StringBuilder();
+        for (ActionRequest request : running.values()) {
+            end(MarkedContext.runMark(hostId, request.actionId()));
+            doing.append(doing.isEmpty() ? "; it was running " : ", ")
+                    .append(request.action().word())
+                    .append(" of ")
+                    .append(request.tag());
+        }
+        ControlGroups.removeEmpty(groups);
+        return doing.toString();
+    }
+
+    private void end(Mark mark) {
+        MarkedProcesses.killAll(Set.of(groups.getFirst(), mark), END_ACTIONS_WITHIN);
+    }
+
+    /** Passes on a limited number of lines per second, so that a kit cannot flood the node's log. */
+    private void passOnLog() {
+        try (BoundedLines lines = new BoundedLines(process.getErrorStream(), MAX_LOG_LINE_BYTES)) {
+            long second = 0;
+            int count = 0;
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                long now = Duration.ofNanos(System.nanoTime()).toSeconds();
+                count = now == second ? count + 1 : 0;
+                second = now;
+                if (count < LOG_LINES_PER_SECOND) {
+                    LOG.info("kit-host: {}", line);
+                } else if (count == LOG_LINES_PER_SECOND) {
+                    LOG.warn("kit-host: log rate limit reached; dropping lines for the rest of this second");
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("log of kit-host: {}", e.toString());
+        }
+    }
+
+    private static Thread thread(String name, Runnable body) {
+        return Thread.ofPlatform().name("kit-host-" + name).daemon().start(body);
+    }
+}

@@ -1,0 +1,86 @@
+package io.genericark.kitclient;
+
+import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
+import io.genericark.process.Mark;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * The command that starts a kit-host.
+ *
+ * @param java the java program
+ * @param jvmOptions its options
+ * @param classPath of the process: the runtime, and what kit jars share with it (AWS SDK, aws-support)
+ * @param settings the settings that it gets
+ * @param guard the mark ({@code ARK_GUARD=...}) that the process and everything that it starts carries
+ */
+public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath, HostSettings settings, Mark guard) {
+
+    /** The main class of the process, which is in a module that this one does not see. */
+    public static final String MAIN = "io.genericark.kithost.KitHostMain";
+
+    /** JVM options of every kit-host: small and silent, and it exits when out of memory. */
+    public static final List<String> JVM_OPTIONS = List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xmx384m",
+            "-XX:MaxNewSize=24m", // garbage makes the whole young generation resident; default: a third of the heap
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0", // relocating would copy the whole class-data archive
+            "-Dhttp.maxConnections=64", // idle connections kept per endpoint; default: 5
+            "-Xlog:disable", // the JVM's own warnings would go to standard output, which is the protocol
+            "-Xlog:all=error:stderr",
+            "-Dlogback.configurationFile=io/genericark/kithost/logback.xml");
+
+    /** Copies. */
+    public KitHostLaunch {
+        jvmOptions = List.copyOf(jvmOptions);
+    }
+
+    /** A launch with the JVM, class path and options of this process. */
+    public static KitHostLaunch ofThisJvm(HostSettings settings, Mark guard) {
+        return new KitHostLaunch(
+                Path.of(property("java.home"), "bin", "java"), options(), jarsFirst(), settings, guard);
+    }
+
+    /** A class-data archive covers only the jars at the beginning; directories occur only in development. */
+    private static String jarsFirst() {
+        return Arrays.stream(ClassPath.forChildren().split(File.pathSeparator, -1))
+                .sorted(Comparator.comparing(entry -> !entry.endsWith(".jar")))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static List<String> options() {
+        List<String> options = new ArrayList<>(JVM_OPTIONS);
+        options.addAll(ClassArchives.options(ClassArchives.Role.KIT_HOST));
+        return options;
+    }
+
+    private static String property(String name) {
+        return Objects.requireNonNull(System.getProperty(name), name);
+    }
+
+    /**
+     * The command line.
+     *
+     * @param hostId unique among the kit-hosts of this machine
+     */
+    public List<String> command(String hostId) {
+        List<String> command = new ArrayList<>();
+        command.add(java.toString());
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", classPath, MAIN, settings.toArgument(), hostId));
+        return command;
+    }
+}

@@ -1,0 +1,228 @@
+package io.genericark.kitclient;
+
+import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.AdapterSettings;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.protocol.RefusedFile;
+import io.genericark.process.Boottime;
+import io.genericark.process.Mark;
+import io.genericark.process.MarkedProcesses;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A kit-host without node and cluster, for testing kits. Its methods wait for the answer. Its actions may write until
+ * {@link #lease} says otherwise. Closing it kills the process and everything that it has started.
+ *
+ * <p>For one thread, except for {@link #log()}.
+ */
+public final class TrialHost implements AutoCloseable {
+
+    private static final Duration START = Duration.ofMinutes(2);
+    private static final Duration AFTER_A_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration END = Duration.ofSeconds(10);
+    private static final Duration LONGEST_CALL = Duration.ofSeconds(1);
+
+    private final Heard heard = new Heard();
+    private final Place place;
+    private final KitHostClient client;
+    private boolean leavesService;
+
+    /**
+     * The directories and settings of a trial.
+     *
+     * @param scripts directory of script kits; need not exist
+     * @param plugins directory of kit jars; need not exist
+     * @param secrets directory of secrets; need not exist
+     * @param directory where it keeps the output of scripts, release steps and the state of resources
+     * @param guard the mark that it and everything that it starts carries
+     * @param python the interpreter for Python files
+     */
+    public record Place(Path scripts, Path plugins, Path secrets, Path directory, Mark guard, Python python) {
+
+        /** A place with a unique mark. */
+        public static Place of(Path scripts, Path plugins, Path secrets, Path directory) {
+            return of(scripts, plugins, secrets, directory, Python.AUTO);
+        }
+
+        /** The same with another interpreter for Python files. */
+        public static Place of(Path scripts, Path plugins, Path secrets, Path directory, Python python) {
+            Mark guard = new Mark("ARK_GUARD", "trial-" + UUID.randomUUID());
+            return new Place(scripts, plugins, secrets, directory, guard, python);
+        }
+
+        /** The node's name, as kits see it. */
+        public String node() {
+            return "trial";
+        }
+
+        /** The directory of release steps. */
+        public Path letGo() {
+            return directory.resolve("letgo");
+        }
+
+        /** The directory for the output of scripts. */
+        public Path work() {
+            return directory.resolve("work");
+        }
+    }
+
+    /** The process has ended or does not answer. */
+    public static final class Lost extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Lost(String reason) {
+            super(reason);
+        }
+    }
+
+    private TrialHost(Place place) throws IOException {
+        this.place = place;
+        this.client = KitHostClient.start(
+                KitHostLaunch.ofThisJvm(
+                        new HostSettings(
+                                place.node(),
+                                List.of(),
+                                place.scripts(),
+                                PluginDirectories.only(place.plugins()),
+                                place.work(),
+                                place.letGo(),
+                                place.secrets(),
+                                place.directory().resolve("state"),
+                                AdapterSettings.usual(
+                                        place.work(), place.directory().resolve("state")),
+                                LONGEST_CALL,
+                                place.python()),
+                        place.guard()),
+                heard);
+    }
+
+    /**
+     * Starts one.
+     *
+     * @throws IOException when the process cannot be started
+     */
+    public static TrialHost start(Place place) throws IOException {
+        TrialHost host = new TrialHost(place);
+        host.lease(Duration.ofDays(1));
+        return host;
+    }
+
+    /** The process. */
+    public long pid() {
+        return client.pid();
+    }
+
+    /** Waits until the kits are loaded, and returns them. */
+    public FromHost.Ready ready() throws Lost, InterruptedException {
+        return await(heard.ready, START);
+    }
+
+    /** Allows actions to write for this time; zero revokes the permission. */
+    public void lease(Duration fromNow) {
+        client.leaseUntil(fromNow.isZero() ? 0 : Boottime.nanos() + fromNow.toNanos());
+    }
+
+    /** Warms up this kit in the background, as a node does for the kits of its resources. */
+    public void prepare(String kit) {
+        client.prepare(new TreeSet<>(Set.of(kit)));
+    }
+
+    /**
+     * Runs an action.
+     *
+     * @throws Lost when the process ends, or does not answer long after the action's timeout
+     */
+    public FromHost.Finished run(ActionRequest request) throws Lost, InterruptedException {
+        CompletableFuture<FromHost.Finished> answer = new CompletableFuture<>();
+        heard.answers.put(request.actionId(), answer);
+        client.start(request);
+        return await(answer, Duration.ofMillis(request.timeoutMillis()).plus(AFTER_A_TIMEOUT));
+    }
+
+    /** Everything that kits have logged so far. */
+    public List<FromHost.LogLine> log() {
+        return List.copyOf(heard.log);
+    }
+
+    /** Whether the process has ended. */
+    public boolean isDead() {
+        return heard.death.isDone();
+    }
+
+    /** Kills the process and waits for its end; what it put in service keeps running, also after {@link #close}. */
+    public void kill() throws Lost, InterruptedException {
+        leavesService = true;
+        client.end();
+        await(heard.death, END);
+    }
+
+    private <T> T await(CompletableFuture<T> answer, Duration longest) throws Lost, InterruptedException {
+        var _ = heard.death.thenAccept(reason -> answer.completeExceptionally(new Lost(reason)));
+        try {
+            return answer.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new Lost(
+                    String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
+        } catch (TimeoutException e) {
+            throw new Lost("no answer from the kit-host within " + longest.toSeconds() + " s");
+        }
+    }
+
+    @Override
+    public void close() {
+        client.end();
+        if (!leavesService) {
+            MarkedProcesses.killAll(place.guard(), END);
+        }
+    }
+
+    /** What the kit-host has said. */
+    static final class Heard implements KitHostListener {
+        final CompletableFuture<FromHost.Ready> ready = new CompletableFuture<>();
+        private final CompletableFuture<String> death = new CompletableFuture<>();
+        private final Map<Long, CompletableFuture<FromHost.Finished>> answers = new ConcurrentHashMap<>();
+        private final List<FromHost.LogLine> log = new CopyOnWriteArrayList<>();
+
+        /** A node goes on with its other kits while Python starts; a trial of one kit has to wait. */
+        @Override
+        public void onReady(FromHost.Ready said) {
+            if (said.refused().stream().noneMatch(RefusedFile::waitsForPython)) {
+                ready.complete(said);
+            }
+        }
+
+        @Override
+        public void onFinished(FromHost.Finished finished) {
+            CompletableFuture<FromHost.Finished> answer = answers.remove(finished.actionId());
+            if (answer != null) {
+                answer.complete(finished);
+            }
+        }
+
+        @Override
+        public void onLog(FromHost.LogLine line) {
+            log.add(line);
+        }
+
+        @Override
+        public void onDied(String reason) {
+            death.complete(reason);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.genericark.kitclient.plugins;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where the kit jars of a node are.
+ *
+ * @param installed the jars that users have installed, for this node alone; need not exist
+ * @param program the jars that came with the program, which other nodes may share and the next version replaces; empty when all jars are in
+ *     {@code installed}
+ */
+public record PluginDirectories(Path installed, Optional<Path> program) {
+
+    /** With absolute paths. */
+    public PluginDirectories {
+        installed = installed.toAbsolutePath().normalize();
+        program = program.map(directory -> directory.toAbsolutePath().normalize());
+    }
+
+    /** One directory with all jars. */
+    public static PluginDirectories only(Path directory) {
+        return new PluginDirectories(directory, Optional.empty());
+    }
+}

@@ -1,0 +1,62 @@
+package io.genericark.kitclient.protocol;
+
+import java.util.Map;
+
+/**
+ * A request to run one action.
+ *
+ * @param actionId unique for the lifetime of a kit-host; the answer carries it
+ * @param tag the resource
+ * @param id the resource's id; the tag when empty
+ * @param kit the kit's name, with or without file extension ({@code echo} or {@code echo.js})
+ * @param action the action
+ * @param parameters the resource's parameters, without defaults
+ * @param epoch the fencing token of the placement; an action may not write once a higher one is known for its tag
+ * @param incarnation of the node, for the log
+ * @param timeoutMillis how long it may run once it has started; positive
+ * @param releaseMillis how long the guard may take to stop the resource; 0 for the fence budget
+ * @param longestCallMillis timeout for one external call of the kit; 0 for the setting of the kit-host
+ */
+public record ActionRequest(
+        long actionId,
+        String tag,
+        String id,
+        String kit,
+        KitAction action,
+        Map<String, String> parameters,
+        long epoch,
+        long incarnation,
+        long timeoutMillis,
+        long releaseMillis,
+        long longestCallMillis) {
+
+    /** A request with the limits of the kit-host. */
+    public ActionRequest(
+            long actionId,
+            String tag,
+            String id,
+            String kit,
+            KitAction action,
+            Map<String, String> parameters,
+            long epoch,
+            long incarnation,
+            long timeoutMillis) {
+        this(actionId, tag, id, kit, action, parameters, epoch, incarnation, timeoutMillis, 0, 0);
+    }
+
+    public ActionRequest {
+        parameters = Map.copyOf(parameters);
+        if (tag.isEmpty() || kit.isEmpty() || timeoutMillis <= 0) {
+            throw new IllegalArgumentException("action " + actionId + " needs a tag, a kit and a positive timeout");
+        }
+        id = id.isEmpty() ? tag : id;
+    }
+
+    /**
+     * Whether the action may change something. A quickCheck by the node may repair what it finds; one that an administrator
+     * requests, without a placement, may not.
+     */
+    public boolean mayChange() {
+        return action.changes() || (action == KitAction.QUICK_CHECK && epoch > 0);
+    }
+}

@@ -1,0 +1,87 @@
+package io.genericark.kitclient.protocol;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.genericark.api.DataCheck;
+import io.genericark.api.Plannable;
+import io.genericark.api.Preflight;
+import io.genericark.api.Traceable;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.event.Level;
+
+/** The messages from the kit-host to the node. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+@JsonSubTypes({
+    @JsonSubTypes.Type(value = FromHost.Ready.class, name = "ready"),
+    @JsonSubTypes.Type(value = FromHost.Described.class, name = "described"),
+    @JsonSubTypes.Type(value = FromHost.Finished.class, name = "finished"),
+    @JsonSubTypes.Type(value = FromHost.LogLine.class, name = "log")
+})
+public sealed interface FromHost {
+
+    /**
+     * The usable kits. Sent once at the start, and again for each {@code describe}.
+     *
+     * @param kits by name
+     * @param refused files that look like kits and cannot be used
+     * @param families kits that are created on demand
+     */
+    record Ready(List<KitInfo> kits, List<RefusedFile> refused, List<KitFamily> families) implements FromHost {
+        /** No kits, as before the first message of a host. */
+        public static final Ready NOTHING = new Ready(List.of(), List.of(), List.of());
+
+        public Ready {
+            kits = List.copyOf(kits);
+            refused = List.copyOf(refused);
+            families = List.copyOf(families);
+        }
+    }
+
+    /**
+     * The answer to one {@code describeKit}.
+     *
+     * @param number of the question
+     * @param kit the description of the kit; empty when it cannot be used
+     * @param reason why it cannot be used; otherwise empty
+     */
+    record Described(long number, Optional<KitInfo> kit, String reason) implements FromHost {}
+
+    /**
+     * An action has ended. Nothing of it runs any more, except what a successful restore or recover put in service.
+     *
+     * @param outcome its outcome
+     * @param reason why it is not OK or HEALTHY; otherwise empty
+     * @param warning a problem to check although it is OK or HEALTHY; otherwise empty
+     * @param durationMillis how long it ran
+     * @param plan the result of PLAN
+     * @param traces the result of TRACE
+     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK
+     * @param copies the result of DATA_CHECK
+     * @param snapshot the result of SNAPSHOT; otherwise empty
+     * @param leftovers processes that a successful REMOVE left running and that were then killed
+     */
+    record Finished(
+            long actionId,
+            Outcome outcome,
+            String reason,
+            String warning,
+            long durationMillis,
+            Optional<Plannable.Plan> plan,
+            List<Traceable.Trace> traces,
+            List<Preflight.Finding> findings,
+            List<DataCheck.Copy> copies,
+            String snapshot,
+            List<String> leftovers)
+            implements FromHost {
+        public Finished {
+            leftovers = List.copyOf(leftovers);
+            traces = List.copyOf(traces);
+            findings = List.copyOf(findings);
+            copies = List.copyOf(copies);
+        }
+    }
+
+    /** A line that a kit wrote to its log. */
+    record LogLine(long actionId, String tag, Level level, String text) implements FromHost {}
+}

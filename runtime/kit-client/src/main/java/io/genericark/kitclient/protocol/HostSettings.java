@@ -1,0 +1,67 @@
+package io.genericark.kitclient.protocol;
+
+import io.genericark.kitclient.plugins.PluginDirectories;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The settings of a kit-host.
+ *
+ * @param node the node's name
+ * @param peers the other nodes of the cluster
+ * @param scripts the directory of script kits; need not exist
+ * @param plugins the directories of kit jars
+ * @param work the directory for the output of scripts; created when missing
+ * @param letGo the directory for the release steps of resources
+ * @param secrets the directory of secrets; need not exist
+ * @param state the directory for the state that resources keep on this node; created when missing
+ * @param adapters the settings for kits that are created on demand
+ * @param longestCall the timeout for one external call of a kit
+ * @param python the interpreter for Python files
+ */
+public record HostSettings(
+        String node,
+        List<PeerNode> peers,
+        Path scripts,
+        PluginDirectories plugins,
+        Path work,
+        Path letGo,
+        Path secrets,
+        Path state,
+        AdapterSettings adapters,
+        Duration longestCall,
+        Python python) {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** Copies. */
+    public HostSettings {
+        peers = List.copyOf(peers);
+    }
+
+    /** The file of {@link io.genericark.release.CallsInFlight}. */
+    public Path callsFile() {
+        return work.resolve("calls-end");
+    }
+
+    /** The settings as one command-line argument. */
+    public String toArgument() {
+        return JSON.writeValueAsString(this);
+    }
+
+    /**
+     * Parses the output of {@link #toArgument}.
+     *
+     * @throws IllegalArgumentException when it is anything else
+     */
+    public static HostSettings ofArgument(String argument) {
+        try {
+            return JSON.readValue(argument, HostSettings.class);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException("not the settings of a kit-host: " + e.getOriginalMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package io.genericark.kitclient.protocol;
+
+import io.genericark.api.Ability;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of kit actions. The kit-host, the script loaders, {@code ark kit lint} and {@code ark kit docs} all read it. The names
+ * of the constants are sent between the node and the kit-host.
+ */
+public enum KitAction {
+    RESTORE("restore", null, Effect.STARTS, Cancelled.NEVER, Script.ANY_FORM, "puts the resource in service"),
+    REMOVE("remove", null, Effect.STOPS, Cancelled.NEVER, Script.ANY_FORM, "takes the resource out of service"),
+    QUICK_CHECK(
+            "quickCheck",
+            Ability.QUICK_CHECK,
+            Effect.REPORTS_HEALTH,
+            Cancelled.NEVER,
+            Script.ANY_FORM,
+            "checks that it is in service"),
+    RECOVER("recover", Ability.RECOVER, Effect.STARTS, Cancelled.NEVER, Script.ANY_FORM, "repairs it on the same node"),
+    PLAN("plan", Ability.PLAN, Effect.READS, Cancelled.BY_START_OR_STOP, Script.IF_EXECUTABLE, "dry run"),
+    TRACE(
+            "trace",
+            Ability.TRACE,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.NONE,
+            "tracing the path to the VIP (`ark vip trace`)"),
+    PREFLIGHT(
+            "preflight",
+            Ability.PREFLIGHT,
+            Effect.READS,
+            Cancelled.BY_ANY_FOREGROUND,
+            Script.IF_EXECUTABLE,
+            "preflight check of permissions and prerequisites"),
+    DEEP_PREFLIGHT(
+            "deepPreflight",
+            Ability.PREFLIGHT,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.NONE,
+            "thorough preflight check for a rehearsal"),
+    DEEP_CHECK(
+            "deepCheck",
+            Ability.DEEP_CHECK,
+            Effect.REPORTS_HEALTH,
+            Cancelled.NEVER,
+            Script.FUNCTION_OR_FILE,
+            "deep check"),
+    SNAPSHOT(
+            "snapshot",
+            Ability.SNAPSHOT,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.NONE,
+            "snapshots of what it observes (`ark vip snapshot`)"),
+    STANDBY_CHECK(
+            "standbyCheck",
+            Ability.STANDBY_CHECK,
+            Effect.READS,
+            Cancelled.BY_ANY_FOREGROUND,
+            Script.FUNCTION_OR_FILE,
+            "standby check (finds what runs on a node that does not own the resource)"),
+    FENCE(
+            "fence",
+            Ability.FENCE,
+            Effect.CHANGES,
+            Cancelled.NEVER,
+            Script.FUNCTION_OR_FILE,
+            "fence (shuts another node down)"),
+    FENCE_CHECK(
+            "fenceCheck",
+            Ability.FENCE_CHECK,
+            Effect.READS,
+            Cancelled.NEVER,
+            Script.FUNCTION_OR_FILE,
+            "fence check (whether that would work)"),
+    DATA_CHECK(
+            "dataCheck",
+            Ability.DATA_CHECK,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.FUNCTION_OR_FILE,
+            "data check (which nodes have a current copy)");
+
+    /** The functions or files that a script kit can have. */
+    public static final List<KitAction> FUNCTIONS = Arrays.stream(values())
+            .filter(action -> action.script != Script.NONE)
+            .toList();
+
+    /** What an action does. */
+    private enum Effect {
+        /** Starts the service; the processes that it leaves behind keep running. */
+        STARTS,
+        STOPS,
+        /** Changes something other than the service on this node. */
+        CHANGES,
+        REPORTS_HEALTH,
+        READS
+    }
+
+    /** Which later action of the same resource cancels an action. */
+    private enum Cancelled {
+        NEVER,
+        BY_START_OR_STOP,
+        /** By every action but the periodic checks that run in the background. */
+        BY_ANY_FOREGROUND
+    }
+
+    /** How a script kit provides an action. */
+    public enum Script {
+        /** Only Java kits have it. */
+        NONE,
+        /** As a function, as a file in the kit's directory, or as the first argument of a kit that is one executable. */
+        ANY_FORM,
+        FUNCTION_OR_FILE,
+        /** The same, but a file that is not executable is ignored: kits had notes of this name before it meant anything. */
+        IF_EXECUTABLE
+    }
+
+    private final String word;
+    private final @Nullable Ability ability;
+    private final Effect effect;
+    private final Cancelled cancelled;
+    private final Script script;
+    private final String summary;
+
+    KitAction(
+            String word, @Nullable Ability ability, Effect effect, Cancelled cancelled, Script script, String summary) {
+        this.word = word;
+        this.ability = ability;
+        this.effect = effect;
+        this.cancelled = cancelled;
+        this.script = script;
+        this.summary = summary;
+    }
+
+    /** The first action that needs this ability. */
+    public static KitAction of(Ability ability) {
+        return Arrays.stream(values())
+                .filter(action -> action.ability == ability)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(ability + " has no row in KitAction"));
+    }
+
+    /** Its name in the contract, which is also the name of a script's function or file. */
+    public String word() {
+        return word;
+    }
+
+    /** What a kit must declare to have it; empty if every kit has it. */
+    public Optional<Ability> ability() {
+        return Optional.ofNullable(ability);
+    }
+
+    public Script script() {
+        return script;
+    }
+
+    /** How {@code ark kit docs} describes it. */
+    public String summary() {
+        return summary;
+    }
+
+    /** Whether it returns the health of the resource, which is UNKNOWN when the action fails. */
+    public boolean isLook() {
+        return effect == Effect.REPORTS_HEALTH;
+    }
+
+    /** Whether its purpose is to change something. */
+    boolean changes() {
+        return switch (effect) {
+            case STARTS, STOPS, CHANGES -> true;
+            case REPORTS_HEALTH, READS -> false;
+        };
+    }
+
+    /** Whether it is cancelled when that action of its resource arrives, so that it never delays a failover. */
+    public boolean givesWayTo(KitAction other) {
+        return switch (cancelled) {
+            case NEVER -> false;
+            case BY_START_OR_STOP -> other.effect == Effect.STARTS || other.effect == Effect.STOPS;
+            case BY_ANY_FOREGROUND -> other.cancelled != Cancelled.BY_ANY_FOREGROUND && other != DATA_CHECK;
+        };
+    }
+
+    /** Whether processes that it starts may keep running after its success. */
+    public boolean leavesProcesses() {
+        return effect == Effect.STARTS;
+    }
+}

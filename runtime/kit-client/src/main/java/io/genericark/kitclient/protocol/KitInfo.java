@@ -1,0 +1,31 @@
+package io.genericark.kitclient.protocol;
+
+import io.genericark.api.Ability;
+import io.genericark.api.KitDescriptor;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A kit that can be used on this node.
+ *
+ * @param descriptor its description
+ * @param abilities what it supports in addition to restore and remove
+ * @param source the file or directory it comes from
+ * @param hash of its files: the same on two nodes when they have the same kit
+ * @param needs the functions of the host that it may use; empty when it is not restricted
+ * @param policy the IAM policy that it needs, as JSON; empty for a kit that does not use AWS
+ */
+public record KitInfo(
+        KitDescriptor descriptor,
+        SortedSet<Ability> abilities,
+        String source,
+        String hash,
+        List<String> needs,
+        String policy) {
+    public KitInfo {
+        needs = List.copyOf(needs);
+        abilities = Collections.unmodifiableSortedSet(new TreeSet<>(abilities));
+    }
+}

@@ -1,0 +1,58 @@
+package io.genericark.kitclient.protocol;
+
+import io.genericark.api.KitContext;
+import io.genericark.process.Mark;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** A context whose action has a mark, which all processes of the action carry. */
+public interface MarkedContext extends KitContext {
+
+    /** The mark; unique on this machine. */
+    Mark runMark();
+
+    /** The mark of this kit-host and everything that it starts; empty in a process that was not started by a node. */
+    static Optional<Mark> nodeMark() {
+        return Optional.ofNullable(System.getenv("ARK_GUARD"))
+                .filter(value -> !value.isEmpty())
+                .map(value -> new Mark("ARK_GUARD", value));
+    }
+
+    /** Adds the mark of this node, because another node on this machine may use the same mark. This also makes a search faster. */
+    static Set<Mark> onThisNode(Mark mark) {
+        Set<Mark> marks = new HashSet<>(Set.of(mark));
+        nodeMark().ifPresent(marks::add);
+        return marks;
+    }
+
+    /** The secret parameters by name, each with the file that contains its value. */
+    default Map<String, Path> secretParameters() {
+        return Map.of();
+    }
+
+    /** Like {@link #secretParameters()}, for any context. */
+    static Map<String, Path> secretParameters(KitContext ctx) {
+        return ctx instanceof MarkedContext marked ? marked.secretParameters() : Map.of();
+    }
+
+    /** The mark of a kit-host's action, by which the node kills its processes when the kit-host has died. */
+    static Mark runMark(String hostId, long actionId) {
+        return new Mark("ARK_RUN", hostId + "." + actionId);
+    }
+
+    /** The mark of processes that a kit-host starts outside of actions. */
+    static Mark hostMark(String hostId) {
+        return new Mark("ARK_RUN", hostId);
+    }
+
+    /** The mark of a context; a new one when the context has none. */
+    static Mark of(KitContext ctx) {
+        return ctx instanceof MarkedContext marked
+                ? marked.runMark()
+                : new Mark("ARK_RUN", UUID.randomUUID().toString());
+    }
+}

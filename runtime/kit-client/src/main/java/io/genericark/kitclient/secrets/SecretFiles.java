@@ -1,0 +1,87 @@
+package io.genericark.kitclient.secrets;
+
+import io.genericark.api.KitException;
+import io.genericark.process.Account;
+import io.genericark.text.TextFile;
+import io.genericark.text.UnknownEncodingException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The secrets of a node: one file each, named like the secret and readable only by the user of the node. Stateless; each call
+ * reads the file again.
+ */
+public final class SecretFiles {
+
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+    private static final int MAX_BYTES = 64 * 1024;
+    private static final Set<PosixFilePermission> OF_THE_OWNER = PosixFilePermissions.fromString("rwx------");
+
+    private final Path directory;
+
+    public SecretFiles(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Reads a secret, without a line break at its end.
+     *
+     * @throws KitException of kind DENIED: what is wrong with the file and how to fix it, never its content
+     */
+    public String read(String name) throws KitException {
+        if (!NAME.matcher(name).matches()) {
+            throw refused(name, "a name has 1-63 letters, digits, '.', '_' or '-'", "correct the name");
+        }
+        Path file = directory.resolve(name);
+        try {
+            requireOurs(name, file);
+            String text = TextFile.decode(file, Files.readAllBytes(file)).replaceFirst("\\R$", "");
+            if (text.isEmpty()) {
+                throw refused(name, file + " is empty", "write the secret into it");
+            }
+            return text;
+        } catch (UnknownEncodingException e) {
+            throw refused(name, e.place() + ": " + e.what(), e.next());
+        } catch (NoSuchFileException e) {
+            throw refused(
+                    name, file + " does not exist", "create it on this node with mode 0600, owned by the node's user");
+        } catch (IOException e) {
+            throw refused(
+                    name,
+                    file + " cannot be read: " + e.getClass().getSimpleName(),
+                    "make it readable for the node's user");
+        }
+    }
+
+    private static void requireOurs(String name, Path file) throws IOException, KitException {
+        Set<PosixFilePermission> open = Files.getPosixFilePermissions(file);
+        open.removeAll(OF_THE_OWNER);
+        if (!open.isEmpty()) {
+            throw refused(
+                    name,
+                    "other users have access to " + file + " (" + PosixFilePermissions.toString(open) + ")",
+                    "chmod 600 " + file);
+        }
+        long owner = ((Number) Files.getAttribute(file, "unix:uid")).longValue();
+        if (owner != Account.ownUid()) {
+            throw refused(
+                    name,
+                    file + " belongs to user id " + owner + ", but this node runs as " + Account.ownUid(),
+                    "chown " + Account.ownUid() + " " + file);
+        }
+        if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
+            throw refused(
+                    name, file + " is not a file of at most " + MAX_BYTES + " bytes", "write the secret into a file");
+        }
+    }
+
+    private static KitException refused(String name, String why, String next) {
+        return new KitException(KitException.Kind.DENIED, "secret '" + name + "' cannot be used", why, next);
+    }
+}

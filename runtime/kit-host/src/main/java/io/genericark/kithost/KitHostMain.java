@@ -1,0 +1,133 @@
+package io.genericark.kithost;
+
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.HostExit;
+import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kitclient.protocol.Wire;
+import io.genericark.kithost.adapter.Adapters;
+import io.genericark.kithost.child.Children;
+import io.genericark.kithost.child.PrivateDirectory;
+import io.genericark.kithost.host.Catalogue;
+import io.genericark.kithost.host.Host;
+import io.genericark.process.ControlGroups;
+import io.genericark.process.JavaOptions;
+import io.genericark.process.Mark;
+import io.genericark.release.ReleaseCommand;
+import io.genericark.release.ReleaseLock;
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The kit-host process. Its standard input and output carry the protocol, its standard error is its log. The end of the input
+ * means that the node has died: the kit-host then kills its actions, and does the guard's work if the guard has died, too.
+ */
+public final class KitHostMain {
+
+    private static final Duration GUARD_ENDS_WITHIN = Duration.ofMillis(200);
+
+    private KitHostMain() {}
+
+    /**
+     * Runs until the node closes the pipe.
+     *
+     * @param args {@link HostSettings#toArgument}, and an id that is unique among the kit-hosts of this machine
+     */
+    public static void main(String[] args) throws IOException {
+        JavaOptions.restore();
+        if (args.length != 2) {
+            System.err.println("the kit-host is started by a node, not by hand. Next: ark agent");
+            halt(HostExit.BAD_ARGUMENTS);
+        }
+        PrintStream toNode = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+        InputStream fromNode = System.in;
+        System.setOut(System.err); // a kit that prints must not break the protocol
+        System.setIn(InputStream.nullInputStream());
+
+        if (!ControlGroups.areUsable()) {
+            System.err.println(
+                    "cannot create control groups, so this node cannot stop a service that clears its environment or"
+                            + " changes its user. Next: run ark as root, or as a systemd unit with Delegate=yes");
+        }
+        HostSettings settings = HostSettings.ofArgument(args[0]);
+        PrivateDirectory.makePassable(settings.work());
+        PrivateDirectory.make(settings.letGo());
+        Children children = new Children(settings.work().resolve("output"), MarkedContext.hostMark(args[1]));
+        Optional<Mark> node = MarkedContext.nodeMark();
+        if (node.isPresent()) {
+            children.limitOutput(node.get());
+        }
+        Adapters adapters = new Adapters(settings.adapters(), children);
+        Catalogue catalogue = new Catalogue(
+                settings.scripts(),
+                settings.plugins(),
+                children,
+                settings.python(),
+                settings.work().resolve("scripts"),
+                adapters);
+        Host host = new Host(settings, args[1], catalogue, message -> say(toNode, message), exit -> {
+            children.killAll();
+            halt(exit);
+        });
+        host.describe();
+        host.watch();
+        HostExit end = listen(fromNode, host);
+        children.killAll();
+        if (end == HostExit.PIPE_CLOSED) {
+            host.whenOrphaned().ifPresent(command -> releaseWithoutGuard(settings.letGo(), command));
+        }
+        halt(end);
+    }
+
+    /** A living guard holds the lock, and kills this process now. Without one, starts another to do its work. */
+    private static void releaseWithoutGuard(Path releaseDirectory, ReleaseCommand command) {
+        try (ReleaseLock free =
+                ReleaseLock.take(releaseDirectory, GUARD_ENDS_WITHIN).orElse(null)) {
+            if (free == null) {
+                return;
+            }
+        } catch (IOException | InterruptedException e) {
+            System.err.println("kit-host: cannot tell whether the guard is running: " + e);
+        }
+        try {
+            command.start();
+        } catch (IOException e) {
+            System.err.println("kit-host: node and guard have died, and their resources cannot be stopped: " + e);
+        }
+    }
+
+    private static HostExit listen(InputStream fromNode, Host host) throws IOException {
+        BufferedReader lines = new BufferedReader(new InputStreamReader(fromNode, StandardCharsets.UTF_8));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            try {
+                host.accept(Wire.toHost(line));
+            } catch (IllegalArgumentException e) {
+                System.err.println("kit-host exits: " + e.getMessage());
+                return HostExit.BAD_MESSAGE;
+            }
+        }
+        return HostExit.PIPE_CLOSED;
+    }
+
+    private static void say(PrintStream toNode, FromHost message) {
+        String line = Wire.line(message) + "\n";
+        synchronized (toNode) {
+            toNode.print(line);
+            toNode.flush();
+        }
+    }
+
+    /** Halt instead of exit, so that no shutdown hook of a kit delays it. */
+    private static void halt(HostExit exit) {
+        Runtime.getRuntime().halt(exit.code());
+    }
+}

@@ -1,0 +1,76 @@
+package io.genericark.kithost.adapter;
+
+import io.genericark.api.KitException;
+import io.genericark.kitclient.protocol.AdapterSettings;
+import io.genericark.kitclient.protocol.KitFamily;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kithost.child.Children;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Creates kits on demand for OCF agents ({@code ocf:PROVIDER:NAME}) and systemd units ({@code systemd:UNIT}) of this machine.
+ * Thread-safe; blocks while an agent describes itself for the first time.
+ */
+public final class Adapters {
+
+    private static final String OCF = "ocf:";
+    private static final String SYSTEMD = "systemd:";
+
+    private final AdapterSettings settings;
+    private final Children children;
+    private final OcfAgents agents;
+    private final UnitHistory units = new UnitHistory();
+
+    /** Reads nothing yet. */
+    public Adapters(AdapterSettings settings, Children children) {
+        this.settings = settings;
+        this.children = children;
+        this.agents = new OcfAgents(settings, children);
+    }
+
+    /** Whether the name has the form of an adapted kit. */
+    public static boolean isAdapted(String name) {
+        return name.indexOf(':') >= 0;
+    }
+
+    /**
+     * Returns the kit for a name that {@link #isAdapted}.
+     *
+     * @throws KitException of kind DENIED when this machine has no such agent or unit
+     * @throws InterruptedException when the calling thread was interrupted while an agent described itself
+     */
+    public AdapterKit find(String name) throws KitException, InterruptedException {
+        if (name.startsWith(OCF)) {
+            return agents.find(name.substring(OCF.length()));
+        }
+        if (name.startsWith(SYSTEMD)) {
+            return SystemdKit.of(name.substring(SYSTEMD.length()), settings, children, units);
+        }
+        throw unusable(
+                name, "the name is not valid", "write ocf:PROVIDER:NAME for an OCF agent, systemd:UNIT for a unit");
+    }
+
+    /**
+     * Describes the kit with this name.
+     *
+     * @throws KitException as {@link #find}
+     * @throws InterruptedException as {@link #find}
+     */
+    public KitInfo describe(String name) throws KitException, InterruptedException {
+        AdapterKit kit = find(name);
+        return new KitInfo(kit.describe(), new TreeSet<>(kit.abilities()), kit.source(), kit.hash(), List.of(), "");
+    }
+
+    /** Everything on this machine that can be adapted now. */
+    public List<KitFamily> families() {
+        List<KitFamily> families = new ArrayList<>(agents.families());
+        SystemdKit.family(settings).ifPresent(families::add);
+        return families;
+    }
+
+    static KitException unusable(String kit, String why, String next) {
+        return new KitException(KitException.Kind.DENIED, "kit " + kit + " cannot be used on this node", why, next);
+    }
+}

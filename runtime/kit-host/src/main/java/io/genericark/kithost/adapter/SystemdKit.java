@@ -1,0 +1,284 @@
+package io.genericark.kithost.adapter;
+
+import io.genericark.api.Health;
+import io.genericark.api.KitContext;
+import io.genericark.api.KitDescriptor;
+import io.genericark.api.KitException;
+import io.genericark.api.Preflight;
+import io.genericark.api.StandbyCheck;
+import io.genericark.kitclient.protocol.AdapterSettings;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.KitFamily;
+import io.genericark.kithost.child.ChildResult;
+import io.genericark.kithost.child.Children;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A kit for a systemd unit: restore starts it, remove stops it, its parts, and what would start it again, recover restarts it, and
+ * quickCheck asks systemd for its state. A unit that has ended is failed even if systemd restarts it; that restart then counts as the
+ * recovery. systemd starts the unit's processes, so they carry no mark: when the lease expires, the guard kills and stops the unit.
+ *
+ * <p>Thread-safe; blocks as {@code systemctl} does.
+ */
+final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
+
+    private static final Pattern UNIT = Pattern.compile("[A-Za-z0-9._@\\\\-]{1,255}");
+    private static final Pattern TEMPLATE = Pattern.compile("(.+@)(\\.[a-z]+)?");
+    private static final String RELEASE = ReleaseScript.resource("unit.sh");
+
+    private final String unit;
+    private final AdapterSettings settings;
+    private final Children children;
+    private final UnitHistory history;
+
+    private SystemdKit(String unit, AdapterSettings settings, Children children, UnitHistory history) {
+        super(
+                new KitDescriptor(
+                        "systemd:" + unit, "1", "the systemd unit " + unit, List.of(), UnitTimeouts.USUAL.actions()),
+                children);
+        this.unit = unit;
+        this.settings = settings;
+        this.children = children;
+        this.history = history;
+    }
+
+    /**
+     * The kit for a unit, which need not exist; {@code .service} may be left out of the name.
+     *
+     * @param history shared by all kits of this machine
+     */
+    static SystemdKit of(String unit, AdapterSettings settings, Children children, UnitHistory history)
+            throws KitException {
+        if (!UNIT.matcher(unit).matches()) {
+            throw Adapters.unusable(
+                    "systemd:" + unit,
+                    "'" + unit + "' is not a valid unit name",
+                    "write it as `systemctl list-units` shows it, such as systemd:nginx.service");
+        }
+        Matcher template = TEMPLATE.matcher(unit);
+        if (template.matches()) {
+            throw Adapters.unusable(
+                    "systemd:" + unit,
+                    unit + " is a template, which cannot be started itself",
+                    "name an instance, such as systemd:" + template.group(1) + "main");
+        }
+        return new SystemdKit(unit, settings, children, history);
+    }
+
+    /** The family of all units; empty without systemctl. */
+    static Optional<KitFamily> family(AdapterSettings settings) {
+        return program(settings.systemctl())
+                .map(file -> new KitFamily("systemd", file.toString(), "any unit of this machine", List.of()));
+    }
+
+    private static Optional<Path> program(String name) {
+        if (name.contains("/")) {
+            return Optional.of(Path.of(name)).filter(Files::isExecutable);
+        }
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    @Override
+    String source() {
+        return settings.systemctl();
+    }
+
+    @Override
+    String hash() {
+        return "";
+    }
+
+    /** With the unit's own timeouts. */
+    @Override
+    KitDescriptor describe() throws InterruptedException {
+        return UnitTimeouts.ask(settings.systemctl(), unit, children).applyTo(descriptor());
+    }
+
+    /** Does nothing: the step is registered once the unit is known to be usable. */
+    @Override
+    void announce(KitContext ctx) {}
+
+    private void leaveReleaseStep(KitContext ctx) throws KitException {
+        String systemctl = program(settings.systemctl())
+                .orElseThrow(() -> Systemctl.unanswered(settings.systemctl() + " is not installed"))
+                .toString();
+        String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+        ctx.letGo(new ReleaseScript()
+                .environment(Map.of("PATH", path, "systemctl", systemctl, "unit", unit))
+                .lines(RELEASE)
+                .write(settings.releaseScripts(), ctx.tag()));
+    }
+
+    private Systemctl systemctl(AdapterRun run) {
+        return new Systemctl(settings.systemctl(), run);
+    }
+
+    /** A start would wait until systemd's own restart is due, and change nothing in a unit that systemd calls active. */
+    @Override
+    void restore(AdapterRun run) throws KitException {
+        bringUp(run, before -> before.isRestarting() || history.isDeserted(before) ? "restart" : "start");
+    }
+
+    /** A start changes nothing if systemd has restarted the unit already. */
+    @Override
+    void recover(AdapterRun run) throws KitException {
+        bringUp(
+                run,
+                before -> before.isActive() && before.restarts().count() > 0 && !history.isDeserted(before)
+                        ? "start"
+                        : "restart");
+    }
+
+    private void bringUp(AdapterRun run, Function<UnitState, String> chooseVerb) throws KitException {
+        Systemctl systemctl = systemctl(run);
+        UnitState before = systemctl.showBeforeStart(unit);
+        requireUsable(before);
+        leaveReleaseStep(run.ctx());
+        run.ctx().gate().check();
+        String verb = chooseVerb.apply(before);
+        systemctl.forgetFailures(withParts(before));
+        ChildResult result = systemctl.order(verb, List.of(unit));
+        UnitState after = systemctl
+                .settled(List.of(unit), state -> state.isChanging() && !state.isRestarting())
+                .getFirst();
+        history.begin(after);
+        if (!after.isActive()) {
+            throw new KitException(
+                    KitException.Kind.BROKEN,
+                    unit + " did not " + verb,
+                    "it is " + after.words() + Systemctl.said(result),
+                    after.active().equals("inactive") && result.succeeded()
+                            ? "see `systemctl status " + unit + "`: a condition in the unit file may not be met. If its"
+                                    + " command is meant to exit, set RemainAfterExit=yes in the unit"
+                            : "see `systemctl status " + unit + "` and its journal");
+        }
+        warning(systemctl, after).ifPresent(run.ctx()::warn);
+    }
+
+    private List<String> withParts(UnitState state) {
+        List<String> units = new ArrayList<>(List.of(unit));
+        units.addAll(state.parts());
+        return units;
+    }
+
+    @Override
+    public void remove(KitContext ctx) throws KitException {
+        during(KitAction.REMOVE, ctx, run -> {
+            Systemctl systemctl = systemctl(run);
+            UnitState before = systemctl.show(unit);
+            if (before.load().equals("not-found") && before.isOut()) {
+                return true;
+            }
+            List<String> units =
+                    new ArrayList<>(before.triggers()); // first: a waiting client would start the unit again
+            units.addAll(withParts(before));
+            ChildResult result = systemctl.order("stop", units);
+            for (UnitState after : systemctl.settled(units, UnitState::isChanging)) {
+                if (!after.isOut()) {
+                    throw new KitException(
+                            KitException.Kind.BROKEN,
+                            after.id() + " did not stop",
+                            "it is " + after.words() + Systemctl.said(result),
+                            "see `systemctl status " + after.id() + "` and its journal");
+                }
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public Health quickCheck(KitContext ctx) throws KitException {
+        return during(KitAction.QUICK_CHECK, ctx, run -> {
+            Systemctl systemctl = systemctl(run);
+            UnitState state = systemctl.show(unit);
+            boolean isRestarted = history.isRestarted(state);
+            boolean isDeserted = history.isDeserted(state);
+            if (ctx.epoch() > 0) { // otherwise an administrator asks, and the node's next check must see the same
+                history.note(state);
+            }
+            String words = unit + " is " + state.words();
+            if (state.isOut()) {
+                return Health.failed(words);
+            }
+            if (state.isRestarting() || isRestarted) {
+                return Health.failed(words + ": it ended by itself, and systemd restarts it");
+            }
+            if (isDeserted) {
+                return Health.failed(words + ": its processes have ended");
+            }
+            return state.isActive()
+                    ? warning(systemctl, state).map(Health::healthy).orElse(Health.healthy())
+                    : Health.unknown(words);
+        });
+    }
+
+    @Override
+    public List<Preflight.Finding> preflight(KitContext ctx) throws KitException {
+        return during(KitAction.PREFLIGHT, ctx, run -> {
+            UnitState state = systemctl(run).show(unit);
+            List<Preflight.Finding> problems = LoadProblem.of(unit, state).stream()
+                    .map(problem -> new Preflight.Finding(
+                            Preflight.Severity.ERROR, unit + " cannot be started", problem.why(), problem.next()))
+                    .toList();
+            return problems.isEmpty()
+                    ? List.of(new Preflight.Finding(
+                            Preflight.Severity.OK, "unit " + state.id(), "systemd can start it", ""))
+                    : problems;
+        });
+    }
+
+    /** Also warns of a stopped unit that something other than the cluster would start. */
+    @Override
+    public List<Preflight.Finding> standbyCheck(KitContext ctx) throws KitException {
+        return during(KitAction.STANDBY_CHECK, ctx, run -> {
+            Systemctl systemctl = systemctl(run);
+            UnitState state = systemctl.show(unit);
+            Optional<UnitStarters.Starter> starter = UnitStarters.onStandby(systemctl, state);
+            if (!state.isOut()) {
+                String stop = starter.map(other -> other.remedy() + "; ").orElse("") + "systemctl stop " + state.id();
+                return List.of(
+                        new Preflight.Finding(Preflight.Severity.ERROR, state.id() + " is " + state.words(), "", stop));
+            }
+            return starter.stream()
+                    .map(other -> new Preflight.Finding(Preflight.Severity.WARNING, other.words(), "", other.remedy()))
+                    .toList();
+        });
+    }
+
+    /** Warnings about an active unit. */
+    private static Optional<String> warning(Systemctl systemctl, UnitState state) throws KitException {
+        List<String> warnings = new ArrayList<>();
+        if (state.isWrapper()) {
+            warnings.add(state.id() + " runs no process itself, so failures go unnoticed; protect "
+                    + String.join(", ", state.parts()) + " instead");
+        }
+        UnitStarters.atBoot(systemctl, state)
+                .map(other -> other.words() + ", even if the cluster runs it on another node. Next, on this node: "
+                        + other.remedy())
+                .ifPresent(warnings::add);
+        return warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", warnings));
+    }
+
+    private void requireUsable(UnitState state) throws KitException {
+        Optional<LoadProblem> problem = LoadProblem.of(unit, state);
+        if (problem.isPresent()) {
+            throw new KitException(
+                    state.isOut() ? KitException.Kind.NOT_STARTED : KitException.Kind.DENIED,
+                    unit + " cannot be started",
+                    problem.get().why(),
+                    problem.get().next());
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.genericark.kithost.calls;
+
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kitclient.protocol.PeerNode;
+import io.genericark.kitclient.secrets.Masking;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The context of an action in a kit-host. Scripts get more from it than the contract of all kits offers. */
+public interface HostContext extends MarkedContext {
+
+    /** The other nodes of the cluster, in the configuration's order. */
+    List<PeerNode> peers();
+
+    /** Whether this is a dry run, which must not change anything. */
+    boolean dryRun();
+
+    /** Notes that the action asks AWS or another machine. If it then times out, that says nothing about the service. */
+    void asksElsewhere();
+
+    /** Masks the secrets that this action has used; more can be added. */
+    Masking masking();
+
+    /** The directory of secrets; need not exist. */
+    Path secrets();
+
+    /** The directory for the state that resources keep on this node; need not exist. */
+    Path state();
+}

@@ -1,0 +1,171 @@
+package io.genericark.kithost.child;
+
+import io.genericark.api.KitContext;
+import io.genericark.api.KitException;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.process.Account;
+import io.genericark.process.Mark;
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.NewProcesses;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The processes of one action of a script. Each gets the action's {@code ARK_*} variables, and all that remain can be found and
+ * killed by the action's mark. Thread-safe.
+ */
+public final class ActionProcesses {
+
+    private static final Duration END_WITHIN = Duration.ofSeconds(2);
+
+    private final Children children;
+    private final KitContext ctx;
+    private final KitAction action;
+    private final Path directory;
+    private final Mark run;
+    private volatile boolean used;
+
+    /**
+     * Starts no process yet.
+     *
+     * @param directory their working directory
+     */
+    public ActionProcesses(Children children, KitContext ctx, KitAction action, Path directory) {
+        this.children = children;
+        this.ctx = ctx;
+        this.action = action;
+        this.directory = directory;
+        this.run = MarkedContext.of(ctx);
+    }
+
+    /**
+     * Runs a program until it ends or the action times out.
+     *
+     * @throws InterruptedException when the action was stopped
+     */
+    public ChildResult run(List<String> argv, Duration timeout) throws InterruptedException {
+        return run(ExecRequest.of(argv, timeout));
+    }
+
+    /**
+     * Runs a program until it ends or the action times out.
+     *
+     * @throws InterruptedException when the action was stopped
+     */
+    public ChildResult run(ExecRequest request) throws InterruptedException {
+        used = true;
+        return children.run(command(request, ctx.tag() + "." + action.word()));
+    }
+
+    /**
+     * Exchanges messages with a program until it ends or the action times out.
+     *
+     * @throws InterruptedException when the action was stopped
+     */
+    public ChildResult converse(List<String> argv, Children.Conversation conversation) throws InterruptedException {
+        used = true;
+        String name =
+                ctx.tag() + "." + action.word() + ".script"; // the script's own programs use the name without .script
+        return children.converse(command(ExecRequest.of(argv, ctx.timeLeft()), name), conversation);
+    }
+
+    private Children.Command command(ExecRequest request, String outputName) {
+        Duration left = ctx.timeLeft();
+        List<String> argv =
+                new ArrayList<>(request.account().map(Account::prefix).orElse(List.of()));
+        argv.addAll(request.argv());
+        return new Children.Command(
+                argv,
+                request.directory().orElse(directory),
+                environment(request),
+                secretEnvironment(request),
+                request.input(),
+                outputName,
+                request.timeout().compareTo(left) < 0 ? request.timeout() : left);
+    }
+
+    /** The work of an action. */
+    public interface Body<T> {
+        /** Runs it. */
+        T perform(ActionProcesses processes) throws KitException;
+    }
+
+    /**
+     * Runs the action, and kills the processes that it leaves behind unless it succeeded and they are the service.
+     *
+     * @throws KitException thrown by the body
+     */
+    public <T> T during(Body<T> body) throws KitException {
+        NewProcesses started = NewProcesses.fromNow();
+        boolean answered = false;
+        try {
+            T answer = body.perform(this);
+            answered = true;
+            return answer;
+        } finally {
+            if (used) {
+                endLeftovers(answered, started);
+            }
+        }
+    }
+
+    private void endLeftovers(boolean answered, NewProcesses started) {
+        if (answered && action.isLook()) {
+            endLeftoversOfCheck(started);
+        } else if (!answered || !action.leavesProcesses()) {
+            MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
+        }
+    }
+
+    /**
+     * Checks are frequent, so this looks neither at older processes nor at the groups of other resources. What it might miss still carries the
+     * mark of the node, and ends with the next release.
+     */
+    private void endLeftoversOfCheck(NewProcesses started) {
+        Set<Mark> marks = new HashSet<>(MarkedContext.onThisNode(run));
+        marks.add(new Mark("ARK_TAG", ctx.tag()));
+        MarkedProcesses.killAll(marks, started, END_WITHIN);
+    }
+
+    private Map<String, String> secretEnvironment(ExecRequest request) {
+        Map<String, String> environment = new HashMap<>(request.secretEnvironment());
+        Map<String, String> texts = ctx.parameters().asTexts();
+        MarkedContext.secretParameters(ctx)
+                .keySet()
+                .forEach(name -> environment.put("ARK_PARAM_" + variable(name), texts.getOrDefault(name, "")));
+        return environment;
+    }
+
+    /** The action's own variables come last, because its processes are found by them. */
+    private Map<String, String> environment(ExecRequest request) {
+        Map<String, String> environment = new HashMap<>();
+        request.account().map(Account::environment).ifPresent(environment::putAll);
+        environment.putAll(request.environment());
+        ctx.parameters().asTexts().forEach((name, text) -> environment.put("ARK_PARAM_" + variable(name), text));
+        MarkedContext.secretParameters(ctx).keySet().forEach(name -> environment.remove("ARK_PARAM_" + variable(name)));
+        environment.put("ARK_ID", ctx.id());
+        environment.put("ARK_ACTION", action.word());
+        environment.put("ARK_NODE", ctx.node());
+        environment.put("ARK_EPOCH", Long.toString(ctx.epoch()));
+        environment.put(
+                "ARK_LONGEST_CALL_MILLIS", Long.toString(ctx.longestCall().toMillis()));
+        environment.put("ARK_DEADLINE_MILLIS", Long.toString(ctx.timeLeft().toMillis()));
+        if (request.owner() == ExecRequest.Owner.RESOURCE) {
+            environment.put("ARK_TAG", ctx.tag());
+            run.putInto(environment);
+        }
+        return environment;
+    }
+
+    private static String variable(String parameter) {
+        return parameter.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+}

@@ -1,0 +1,267 @@
+package io.genericark.kithost.child;
+
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.process.Boottime;
+import io.genericark.process.ControlGroups;
+import io.genericark.process.LoginScopes;
+import io.genericark.process.Mark;
+import io.genericark.process.Signals;
+import io.genericark.process.Uninterruptibly;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The running child processes. Each leads its own session and process group (setsid), runs in the control group of its action,
+ * reads from /dev/null or a given input, and writes to {@link Output} files. A child in a conversation has pipes instead.
+ *
+ * <p>Thread-safe. {@link #run} blocks until the child ends, times out or the calling thread is interrupted; in the latter cases
+ * the group gets SIGTERM and soon SIGKILL.
+ */
+public final class Children {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Children.class);
+    private static final Termination TERMINATION = new Termination(Duration.ofMillis(500), Duration.ofSeconds(1));
+    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
+    private static final long SLICE_NANOS = 200_000_000;
+    private static final File NULL = new File("/dev/null");
+
+    private final Path outputDirectory;
+    private final Mark ownMark;
+    private final Optional<LoginWatch> logins =
+            MarkedContext.nodeMark().map(LoginScopes::new).map(LoginWatch::new);
+    private final Set<Long> groups = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Starts no child yet.
+     *
+     * @param outputDirectory directory for their output; created when missing
+     * @param ownMark identifies children that belong to no action after this process has died
+     */
+    public Children(Path outputDirectory, Mark ownMark) {
+        this.outputDirectory = outputDirectory.toAbsolutePath();
+        this.ownMark = ownMark;
+    }
+
+    /** From now on limits the size of the output files of services. */
+    public void limitOutput(Mark node) throws IOException {
+        OutputLimit.of(outputDirectory, node).watch();
+    }
+
+    /** The mark for a child that belongs to no action. */
+    public Mark ownMark() {
+        return ownMark;
+    }
+
+    /**
+     * A program to run.
+     *
+     * @param argv program and arguments
+     * @param directory the working directory
+     * @param environment added to the environment of this process
+     * @param secretEnvironment also added; the values are secret, so output files are deleted and cut output never begins
+     *     inside of a value
+     * @param input its standard input
+     * @param outputName names its output files; children that run at the same time need different names
+     * @param timeout when to kill it; at least a few milliseconds
+     */
+    public record Command(
+            List<String> argv,
+            Path directory,
+            Map<String, String> environment,
+            Map<String, String> secretEnvironment,
+            String input,
+            String outputName,
+            Duration timeout) {
+        /** Copies. */
+        public Command {
+            argv = List.copyOf(argv);
+            environment = Map.copyOf(environment);
+            secretEnvironment = Map.copyOf(secretEnvironment);
+        }
+
+        /** A command without secrets and input. */
+        public Command(
+                List<String> argv,
+                Path directory,
+                Map<String, String> environment,
+                String outputName,
+                Duration timeout) {
+            this(argv, directory, environment, Map.of(), "", outputName, timeout);
+        }
+
+        /** Contains no values, which may be secret. */
+        @Override
+        public String toString() {
+            return "exec of " + argv.getFirst();
+        }
+    }
+
+    /**
+     * Runs a child to its end.
+     *
+     * @return how it ended
+     * @throws InterruptedException when the calling thread was interrupted; the child's group has ended by then
+     * @throws UncheckedIOException when it could not be started
+     */
+    public ChildResult run(Command command) throws InterruptedException {
+        Output output = fresh(command);
+        return awaitEnd(start(command, output), command, output);
+    }
+
+    /** Exchanges messages with a child over its standard input and output, on a separate thread that is interrupted at the end. */
+    public interface Conversation {
+        /** Blocks until the conversation is over. */
+        void talk(InputStream fromChild, OutputStream toChild) throws IOException;
+    }
+
+    /**
+     * Like {@link #run}, with pipes for standard input and output, which the conversation uses. The child ends by itself after
+     * the conversation. A pipe that its own children keep open causes no delay.
+     */
+    public ChildResult converse(Command command, Conversation conversation) throws InterruptedException {
+        Output output = fresh(command);
+        Process process = start(command, builder(command, output));
+        Thread talker = Thread.ofPlatform()
+                .name(Thread.currentThread().getName() + ".talk")
+                .daemon()
+                .start(() -> talk(process, conversation));
+        try {
+            ChildResult result = awaitEnd(process, command, output);
+            if (result.ending() == ChildResult.Ending.EXITED) {
+                talker.join(LAST_WORDS); // its last messages may still be in the pipe
+            }
+            return result;
+        } finally {
+            talker.interrupt(); // stops its current work for the child
+            Uninterruptibly.await(talker::join, LAST_WORDS);
+        }
+    }
+
+    private static void talk(Process process, Conversation conversation) {
+        try (InputStream fromChild = process.getInputStream();
+                OutputStream toChild = process.getOutputStream()) {
+            conversation.talk(fromChild, toChild);
+        } catch (IOException e) {
+            LOG.debug("conversation with a child: {}", e.toString()); // it has ended
+        }
+    }
+
+    private Output fresh(Command command) {
+        return Output.fresh(outputDirectory, URLEncoder.encode(command.outputName(), StandardCharsets.UTF_8));
+    }
+
+    private ChildResult awaitEnd(Process process, Command command, Output output) throws InterruptedException {
+        groups.add(process.pid());
+        logins.ifPresent(LoginWatch::begin);
+        try {
+            ChildResult.Ending ending = await(process, output, command.timeout());
+            if (ending != ChildResult.Ending.EXITED) {
+                TERMINATION.end(process);
+            }
+            int exitCode = process.isAlive() ? -1 : process.exitValue();
+            var secrets = command.secretEnvironment().values();
+            return new ChildResult(
+                    ending, exitCode, Output.tail(output.out(), secrets), Output.tail(output.err(), secrets));
+        } catch (InterruptedException e) {
+            TERMINATION.end(process);
+            throw e;
+        } finally {
+            logins.ifPresent(watch -> watch.end(Containment.isEmpty(command)));
+            groups.remove(process.pid());
+            if (!command.secretEnvironment().isEmpty() || output.isTooLong()) {
+                output.forget();
+            }
+        }
+    }
+
+    /** Sends SIGKILL to the groups of all children that run now. Does not block. */
+    public void killAll() {
+        groups.forEach(group -> Signals.group(group, Signals.Signal.KILL));
+    }
+
+    /** Passes the input in a file, so that no writer waits; the file is deleted once the child has opened it. */
+    private Process start(Command command, Output output) {
+        if (command.input().isEmpty()) {
+            return start(command, output, NULL);
+        }
+        Path input = null;
+        try {
+            input = Files.createTempFile(outputDirectory, "input-", ""); // mode 0600
+            Files.writeString(input, command.input());
+            return start(command, output, input.toFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "cannot write the input of " + command.argv().getFirst() + " to " + outputDirectory + ": " + e, e);
+        } finally {
+            if (input != null) {
+                var _ = input.toFile().delete();
+            }
+        }
+    }
+
+    private static Process start(Command command, Output output, File input) {
+        return start(
+                command,
+                builder(command, output)
+                        .redirectInput(ProcessBuilder.Redirect.from(input))
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(output.out().toFile())));
+    }
+
+    private static ProcessBuilder builder(Command command, Output output) {
+        ProcessBuilder builder = new ProcessBuilder()
+                .directory(command.directory().toFile())
+                .redirectError(ProcessBuilder.Redirect.appendTo(output.err().toFile()));
+        builder.environment().putAll(command.secretEnvironment());
+        builder.environment().putAll(command.environment());
+        List<String> argv = new ArrayList<>();
+        argv.add("setsid"); // not a group leader here, so it does not fork: one pid for process, group and
+        // session
+        argv.addAll(command.argv());
+        return builder.command(Containment.of(command)
+                .map(group -> ControlGroups.entering(group, argv))
+                .orElse(argv));
+    }
+
+    private static Process start(Command command, ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(command.argv().getFirst() + " could not be started: " + e.getMessage(), e);
+        }
+    }
+
+    private static ChildResult.Ending await(Process process, Output output, Duration timeout)
+            throws InterruptedException {
+        long deadline = Boottime.nanos() + timeout.toNanos();
+        while (true) {
+            long leftNanos = deadline - Boottime.nanos();
+            if (process.waitFor(Math.clamp(leftNanos, 0, SLICE_NANOS), TimeUnit.NANOSECONDS)) {
+                return ChildResult.Ending.EXITED;
+            }
+            if (output.isTooLong()) {
+                return ChildResult.Ending.FLOODED;
+            }
+            if (leftNanos <= 0) {
+                return ChildResult.Ending.TIMED_OUT;
+            }
+        }
+    }
+}

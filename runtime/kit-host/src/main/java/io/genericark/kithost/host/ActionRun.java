@@ -1,0 +1,384 @@
+package io.genericark.kithost.host;
+
+import io.genericark.api.Gate;
+import io.genericark.api.KitException;
+import io.genericark.api.LetGoStep;
+import io.genericark.api.Parameters;
+import io.genericark.api.Preflight;
+import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.PeerNode;
+import io.genericark.kitclient.secrets.Masking;
+import io.genericark.kitclient.secrets.SecretParameters;
+import io.genericark.kithost.calls.HostContext;
+import io.genericark.kithost.calls.LocalCheck;
+import io.genericark.kithost.child.RemainingProcesses;
+import io.genericark.process.Boottime;
+import io.genericark.process.Mark;
+import io.genericark.release.ReleaseFiles;
+import io.genericark.release.ReleaseSteps;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * One action, which is also the context for its kit. Runs once, on the thread that calls {@link #perform}. Other threads may
+ * call {@link #stop}, which closes the gate and interrupts the running thread.
+ */
+final class ActionRun implements HostContext {
+
+    private static final int LOGGED_FRAMES = 20;
+
+    private final ActionRequest request;
+    private final HostSettings settings;
+    private final String hostId;
+    private final Rights rights;
+    private final Masking masking = new Masking();
+    private final Logger log;
+    private final List<LetGoStep> letGo = new CopyOnWriteArrayList<>();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final AtomicReference<@Nullable Outcome> stopped = new AtomicReference<>();
+    private volatile RemainingProcesses leftovers = RemainingProcesses.NONE;
+    private final SecretParameters secretParameters;
+    private volatile Outcome unendedCheck = Outcome.UNKNOWN;
+    private volatile long startedAt;
+    private volatile @Nullable Thread thread;
+    private volatile @Nullable Parameters parameters;
+
+    ActionRun(ActionRequest request, HostSettings settings, String hostId, Rights rights, Consumer<FromHost> out) {
+        this.request = request;
+        this.settings = settings;
+        this.hostId = hostId;
+        this.rights = rights;
+        this.log = new ActionLog(request, masking, out);
+        this.secretParameters = new SecretParameters(request.parameters(), settings.secrets());
+    }
+
+    ActionRequest request() {
+        return request;
+    }
+
+    /** Stops the action; the first cause counts. Repeatable. */
+    void stop(Outcome cause) {
+        stopped.compareAndSet(null, cause);
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    /** Runs the action and returns its result. Never throws, whatever the kit throws. */
+    FromHost.Finished perform(Catalogue catalogue) {
+        startedAt = Boottime.nanos();
+        thread = Thread.currentThread();
+        declareRelease();
+        KitCall.Answer answer = stopped.get() == null ? call(catalogue) : whenThrown(null);
+        boolean removed = request.action() == KitAction.REMOVE && answer.outcome() == Outcome.OK;
+        boolean kitWasCalled = parameters != null;
+        if (removed || (answer.outcome() == Outcome.NOT_STARTED && kitWasCalled)) {
+            forgetLetGo();
+        }
+        stopped.compareAndSet(null, Outcome.CANCELLED); // closes the gate for threads that the kit left behind
+        return finished(answer, elapsed().toMillis());
+    }
+
+    /** The result when its thread cannot be stopped. Logs where that thread is, since the process is about to exit. */
+    FromHost.Finished abandoned() {
+        Thread running = thread;
+        if (running != null) {
+            Arrays.stream(running.getStackTrace())
+                    .limit(LOGGED_FRAMES)
+                    .forEach(frame -> log.warn("did not stop at {}", frame));
+        }
+        Outcome cause = stopped.get();
+        boolean unanswered = cause == Outcome.TIMED_OUT && isLook() && unendedCheck == Outcome.UNANSWERED;
+        Outcome outcome = cause == null ? Outcome.TIMED_OUT : cause;
+        return finished(
+                KitCall.Answer.of(
+                        unanswered ? Outcome.UNANSWERED : outcome,
+                        "the kit did not stop when interrupted, so the kit-host is restarted"),
+                elapsed().toMillis());
+    }
+
+    private KitCall.Answer call(Catalogue catalogue) {
+        RecoveryKit kit;
+        try {
+            kit = catalogue.find(request.kit());
+            if (kit instanceof LocalCheck checked && checked.isCheckLocal()) {
+                unendedCheck = Outcome.UNANSWERED;
+            }
+            List<Preflight.Finding> unreadable = unreadableSecrets();
+            var isPreflight = request.action() == KitAction.PREFLIGHT || request.action() == KitAction.DEEP_PREFLIGHT;
+            if (isPreflight && !unreadable.isEmpty()) {
+                return KitCall.Answer.examined(unreadable);
+            }
+            parameters = Parameters.of(kit.descriptor().parameters(), secretParameters.read(masking));
+        } catch (Throwable e) {
+            return beforeTheKit(whenThrown(e));
+        }
+        try {
+            KitCall.Answer answer = KitCall.perform(kit, request.action(), this);
+            boolean removed = request.action() == KitAction.REMOVE && answer.outcome() == Outcome.OK;
+            return removed ? withoutLeftovers(answer) : answer;
+        } catch (Throwable e) {
+            return whenThrown(e);
+        }
+    }
+
+    /** A failure before the kit is called has started nothing, so there is nothing to remove. */
+    private KitCall.Answer beforeTheKit(KitCall.Answer answer) {
+        boolean started = request.action() != KitAction.RESTORE || answer.outcome() == Outcome.CANCELLED;
+        return started ? answer : KitCall.Answer.of(Outcome.NOT_STARTED, answer.reason());
+    }
+
+    /** After a successful remove, stops whatever of the resource still runs on this node. */
+    private KitCall.Answer withoutLeftovers(KitCall.Answer answer) throws InterruptedException {
+        Optional<Mark> node = MarkedContext.nodeMark();
+        if (node.isEmpty()) {
+            return answer;
+        }
+        leftovers = RemainingProcesses.end(node.get(), tag(), timeLeft());
+        if (!leftovers.left().isEmpty()) {
+            return KitCall.Answer.of(
+                    Outcome.BROKEN,
+                    "remove reported success, but " + String.join(", ", leftovers.left())
+                            + " is still running and cannot be killed");
+        }
+        if (!leftovers.ended().isEmpty()) {
+            warn("remove reported success but left " + String.join(", ", leftovers.ended())
+                    + " running, which the runtime then stopped. Next: make remove of kit " + request.kit()
+                    + " stop everything that its restore starts");
+        }
+        return answer;
+    }
+
+    private List<Preflight.Finding> unreadableSecrets() {
+        return secretParameters.problems().values().stream()
+                .map(e -> new Preflight.Finding(Preflight.Severity.ERROR, e.what(), e.why(), e.next()))
+                .toList();
+    }
+
+    private KitCall.Answer whenThrown(@Nullable Throwable thrown) {
+        Outcome cause = stopped.get();
+        if (cause == null && timeLeft().isZero()) {
+            cause = Outcome.TIMED_OUT;
+        }
+        String said = thrown == null ? "" : Reasons.of(thrown);
+        if (cause != null) {
+            String why = cause == Outcome.TIMED_OUT
+                    ? request.action().word() + " took longer than " + request.timeoutMillis() + " ms"
+                    : request.action().word() + " was cancelled";
+            Outcome outcome = cause == Outcome.TIMED_OUT && isLook() ? unendedCheck : cause;
+            return KitCall.Answer.of(outcome, said.isEmpty() ? why : why + " (" + said + ")");
+        }
+        Outcome outcome = thrown instanceof KitException e ? Outcome.of(e.kind()) : Outcome.BROKEN;
+        return KitCall.Answer.of(isLook() ? Outcome.UNKNOWN : outcome, said);
+    }
+
+    private boolean isLook() {
+        return request.action().isLook();
+    }
+
+    private FromHost.Finished finished(KitCall.Answer given, long millis) {
+        KitCall.Answer answer = MaskedAnswer.of(given, masking);
+        String warning = String.join("; ", warnings);
+        String both = answer.warning().isEmpty() || warning.isEmpty()
+                ? answer.warning() + warning
+                : answer.warning() + "; " + warning;
+        return new FromHost.Finished(
+                request.actionId(),
+                answer.outcome(),
+                Reasons.line(answer.reason()),
+                Reasons.line(both),
+                millis,
+                answer.plan(),
+                answer.traces(),
+                answer.findings(),
+                answer.copies(),
+                answer.snapshot(),
+                leftovers.ended());
+    }
+
+    private Duration elapsed() {
+        return startedAt == 0 ? Duration.ZERO : Duration.ofNanos(Boottime.nanos() - startedAt);
+    }
+
+    @Override
+    public String tag() {
+        return request.tag();
+    }
+
+    @Override
+    public String id() {
+        return request.id();
+    }
+
+    @Override
+    public String node() {
+        return settings.node();
+    }
+
+    @Override
+    public long epoch() {
+        return request.epoch();
+    }
+
+    @Override
+    public Parameters parameters() {
+        Parameters checked = parameters;
+        if (checked == null) {
+            throw new IllegalStateException("parameters are not known before the kit is called");
+        }
+        return checked;
+    }
+
+    /** Rounded up to whole milliseconds, so that the action has timed out after a wait of that many. */
+    @Override
+    public Duration timeLeft() {
+        return Duration.ofMillis(Math.max(0, request.timeoutMillis() - elapsed().toMillis()));
+    }
+
+    @Override
+    public Duration longestCall() {
+        return rights.longestCall(
+                request.longestCallMillis() == 0
+                        ? settings.longestCall()
+                        : Duration.ofMillis(request.longestCallMillis()));
+    }
+
+    @Override
+    public Gate gate() {
+        return () -> {
+            Optional<String> refusal = refusal();
+            if (refusal.isPresent()) {
+                throw new KitException(
+                        KitException.Kind.DENIED,
+                        request.action().word() + " of " + request.tag() + " must not change anything",
+                        refusal.get(),
+                        "");
+            }
+        };
+    }
+
+    private Optional<String> refusal() {
+        if (request.action() == KitAction.STANDBY_CHECK) {
+            return Optional.of("this node does not own the resource");
+        }
+        if (!request.mayChange()) {
+            return Optional.of("this action is read-only");
+        }
+        return stopped.get() == null
+                ? rights.refusal(request.tag(), request.epoch())
+                : Optional.of("the action was cancelled or timed out");
+    }
+
+    @Override
+    public Logger log() {
+        return log;
+    }
+
+    @Override
+    public void letGo(LetGoStep step) {
+        if (!request.mayChange() || request.action() == KitAction.FENCE) {
+            return; // a running service keeps the steps that restore registered
+        }
+        if (step.command().stream().anyMatch(masking::isShownBy)) {
+            throw new IllegalArgumentException(
+                    "a release step contains the value of a secret parameter, which every user of this"
+                            + " machine could read. Next: make the step read the value from its file");
+        }
+        letGo.add(step);
+        try {
+            new ReleaseFiles(settings.letGo())
+                    .write(
+                            request.tag(),
+                            new ReleaseSteps(
+                                    letGo.stream().map(LetGoStep::command).toList(), request.releaseMillis()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "nothing was started, because the release step that would stop it cannot be saved: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Updates the release timeout, which an administrator may have changed since the restore. */
+    private void declareRelease() {
+        if (request.action() != KitAction.QUICK_CHECK || request.releaseMillis() == 0) {
+            return;
+        }
+        try {
+            new ReleaseFiles(settings.letGo()).declare(request.tag(), request.releaseMillis());
+        } catch (IOException e) {
+            log.warn("cannot save the release timeout for the guard: {}", e.toString());
+        }
+    }
+
+    private void forgetLetGo() {
+        try {
+            new ReleaseFiles(settings.letGo()).remove(request.tag());
+        } catch (IOException e) {
+            log.warn("cannot delete the release steps, which are no longer needed: {}", e.toString());
+        }
+    }
+
+    @Override
+    public void warn(String text) {
+        warnings.add(Reasons.line(masking.apply(text)));
+    }
+
+    @Override
+    public List<PeerNode> peers() {
+        return settings.peers();
+    }
+
+    @Override
+    public boolean dryRun() {
+        return request.action() == KitAction.PLAN;
+    }
+
+    @Override
+    public void asksElsewhere() {
+        unendedCheck = Outcome.UNKNOWN;
+    }
+
+    @Override
+    public Masking masking() {
+        return masking;
+    }
+
+    @Override
+    public Map<String, Path> secretParameters() {
+        return secretParameters.files();
+    }
+
+    @Override
+    public Path secrets() {
+        return settings.secrets();
+    }
+
+    @Override
+    public Path state() {
+        return settings.state();
+    }
+
+    @Override
+    public Mark runMark() {
+        return MarkedContext.runMark(hostId, request.actionId());
+    }
+}

@@ -1,0 +1,195 @@
+package io.genericark.kithost.host;
+
+import io.genericark.api.KitException;
+import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.protocol.RefusedFile;
+import io.genericark.kithost.adapter.Adapters;
+import io.genericark.kithost.calls.HasNeeds;
+import io.genericark.kithost.child.Children;
+import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.jar.JarKits;
+import io.genericark.kithost.script.ScriptKits;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The kits that this process can run, by name. When a kit is not found, the disk is read again. Thread-safe; kits are loaded on
+ * a separate thread, so that the timeout of an action does not interrupt it.
+ */
+public final class Catalogue {
+
+    private static final Pattern SUFFIX = Pattern.compile("\\.(js|mjs|py|sh|jar)$");
+
+    private final Path directory;
+    private final ScriptKits scripts;
+    private final JarKits jars;
+    private final Adapters adapters;
+    private final ExecutorService reader = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("read-kits").daemon().factory());
+    private CompletableFuture<FromHost.Ready> latest = CompletableFuture.completedFuture(FromHost.Ready.NOTHING);
+    private volatile Map<String, RecoveryKit> kits = Map.of();
+    private volatile FromHost.Ready known = FromHost.Ready.NOTHING;
+
+    /**
+     * Creates an empty catalogue for directories that need not exist.
+     *
+     * @param scripts script kits; each load reads what has changed
+     * @param plugins kit jars, read only by the first load: a new jar needs a new process
+     * @param python the interpreter for Python files
+     * @param work the directory for copies of scripts; used only by this process
+     * @param adapters kits that are created on demand
+     */
+    public Catalogue(
+            Path scripts, PluginDirectories plugins, Children children, Python python, Path work, Adapters adapters) {
+        this.directory = scripts;
+        this.scripts = new ScriptKits(scripts, children, python, work);
+        this.jars = new JarKits(plugins);
+        this.adapters = adapters;
+    }
+
+    /** Reads the directories. The result is complete when all kits are loaded. */
+    public synchronized CompletableFuture<FromHost.Ready> load() {
+        latest = CompletableFuture.supplyAsync(this::read, reader);
+        return latest;
+    }
+
+    /** Whether something has changed since the last load. */
+    boolean hasChanged() {
+        return scripts.hasChanged();
+    }
+
+    /** Joins a load in progress or starts one, so that waiting actions share it. */
+    private synchronized CompletableFuture<FromHost.Ready> current() {
+        return latest.isDone() ? load() : latest;
+    }
+
+    /** Refuses all kits that share a name. */
+    private FromHost.Ready read() {
+        List<RefusedFile> refused = new ArrayList<>();
+        Map<String, List<FoundKit>> byName = new TreeMap<>();
+        Consumer<FoundKit> found =
+                each -> byName.computeIfAbsent(each.kit().descriptor().name(), name -> new ArrayList<>())
+                        .add(each);
+        scripts.load(found, refused::add);
+        jars.load(found, refused::add);
+        Map<String, RecoveryKit> usable = new TreeMap<>();
+        List<KitInfo> infos = new ArrayList<>();
+        byName.forEach((name, same) -> {
+            if (same.size() == 1) {
+                FoundKit only = same.getFirst();
+                usable.put(name, only.kit());
+                infos.add(new KitInfo(
+                        only.kit().descriptor(),
+                        new TreeSet<>(only.kit().abilities()),
+                        only.source(),
+                        only.hash(),
+                        needs(only.kit()),
+                        IamPolicy.of(only.kit())));
+            } else {
+                same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
+            }
+        });
+        kits = usable;
+        known = new FromHost.Ready(infos, refused, adapters.families());
+        return known;
+    }
+
+    private static List<String> needs(RecoveryKit kit) {
+        return kit instanceof HasNeeds held ? held.needs().words() : List.of();
+    }
+
+    private static String duplicate(String name, List<FoundKit> same) {
+        return "the kit name " + name + " is used by "
+                + String.join(" and ", same.stream().map(FoundKit::source).toList()) + "; rename or remove all but one";
+    }
+
+    /** The usable kits of the last load. */
+    Collection<RecoveryKit> kits() {
+        return kits.values();
+    }
+
+    /**
+     * Finds a kit by name, with or without file extension. Waits for a load in progress.
+     *
+     * @throws InterruptedException when the action was stopped in the meantime
+     */
+    RecoveryKit find(String name) throws KitException, InterruptedException {
+        if (Adapters.isAdapted(name)) {
+            return adapters.find(name);
+        }
+        String bare = SUFFIX.matcher(name).replaceFirst("");
+        RecoveryKit kit = kits.get(bare);
+        if (kit == null) {
+            awaitLoad();
+            kit = kits.get(bare);
+        }
+        if (kit != null) {
+            return kit;
+        }
+        throw unusable(name, bare);
+    }
+
+    private KitException unusable(String name, String bare) {
+        return new KitException(
+                KitException.Kind.DENIED,
+                "kit " + name + " cannot be used on this node",
+                whyNot(bare),
+                "copy or fix its files in " + directory + ", or for a kit in a jar: ark plugin install FILE");
+    }
+
+    /**
+     * Describes one kit: it is created on demand, or the last {@link #load} has found it.
+     *
+     * @throws KitException of kind DENIED when this node cannot use it
+     * @throws InterruptedException when the calling thread was interrupted
+     */
+    KitInfo describe(String name) throws KitException, InterruptedException {
+        if (Adapters.isAdapted(name)) {
+            return adapters.describe(name);
+        }
+        return known.kits().stream()
+                .filter(kit -> kit.descriptor().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> unusable(name, name));
+    }
+
+    private void awaitLoad() throws KitException {
+        try {
+            current().get();
+        } catch (InterruptedException e) {
+            throw new KitException(
+                    KitException.Kind.TRANSIENT, "the kits are still loading", "the action has not started", "", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("cannot load kits: " + e.getCause(), e);
+        }
+    }
+
+    private String whyNot(String name) {
+        for (RefusedFile refused : known.refused()) {
+            if (SUFFIX.matcher(fileName(refused.file())).replaceFirst("").equals(name)) {
+                return refused.file() + ": " + refused.reason();
+            }
+        }
+        return kits.isEmpty() ? "no kits are installed" : "available kits: " + String.join(", ", kits.keySet());
+    }
+
+    /** Not every name is a valid {@link Path} once it is text. */
+    private static String fileName(String file) {
+        return file.substring(file.lastIndexOf('/') + 1);
+    }
+}

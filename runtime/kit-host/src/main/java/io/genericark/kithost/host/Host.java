@@ -1,0 +1,236 @@
+package io.genericark.kithost.host;
+
+import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.HostExit;
+import io.genericark.kitclient.protocol.HostSettings;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.ToHost;
+import io.genericark.kithost.adapter.Adapters;
+import io.genericark.process.Boottime;
+import io.genericark.release.CallsInFlight;
+import io.genericark.release.ReleaseCommand;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs actions, each on its own thread and with a timeout. Actions of one resource run one at a time, in order; some
+ * {@linkplain io.genericark.kitclient.protocol.KitAction#givesWayTo give way}. Actions of different resources run in parallel. {@link #accept} does not block. If a
+ * stopped action does not end within the grace period, this process exits, because Java cannot kill a thread.
+ */
+public final class Host {
+
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration ENGINE_IDLE = Duration.ofSeconds(30);
+
+    /** How long a stopped action may take to end before the process exits. */
+    private static final Duration GRACE = Duration.ofSeconds(4);
+
+    private final HostSettings settings;
+    private final String hostId;
+    private final Catalogue catalogue;
+    private final Consumer<FromHost> out;
+    private final Consumer<HostExit> exit;
+    private final Rights rights = new Rights();
+    private final ScheduledThreadPoolExecutor clock;
+    private final WarmUps warmUps;
+    private final CallsInFlight calls;
+    private volatile @Nullable ReleaseCommand whenOrphaned;
+    private final Map<String, Deque<ActionRun>> lanes = new HashMap<>();
+
+    /**
+     * Starts no action yet.
+     *
+     * @param hostId unique among the kit-hosts of this machine
+     * @param out receives the messages to the node; thread-safe
+     * @param exit exits this process; does not return
+     */
+    public Host(
+            HostSettings settings,
+            String hostId,
+            Catalogue catalogue,
+            Consumer<FromHost> out,
+            Consumer<HostExit> exit) {
+        this.settings = settings;
+        this.hostId = hostId;
+        this.catalogue = catalogue;
+        this.out = out;
+        this.exit = exit;
+        this.clock = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name("deadlines").daemon().factory());
+        this.clock.setRemoveOnCancelPolicy(true);
+        this.warmUps = new WarmUps(catalogue, clock);
+        this.calls = new CallsInFlight(settings.callsFile(), endOfCallsSentNow());
+    }
+
+    /** Handles one message from the node. */
+    public void accept(ToHost message) {
+        switch (message) {
+            case ToHost.Start(ActionRequest request) -> start(request);
+            case ToHost.Cancel(long actionId) -> cancel(actionId);
+            case ToHost.Lease(long until) -> rights.leaseUntil(until);
+            case ToHost.LongestCall(long millis) -> rights.longestCall(millis);
+            case ToHost.WhenOrphaned(ReleaseCommand command) -> whenOrphaned = command;
+            case ToHost.Prepare(var kits) -> warmUps.of(kits);
+            case ToHost.Describe() -> describe();
+            case ToHost.DescribeKit(long number, String name) ->
+                Thread.ofPlatform().name("describe." + name).daemon().start(() -> describe(number, name));
+        }
+    }
+
+    /** The command that releases all resources of the node when both node and guard have died. */
+    public Optional<ReleaseCommand> whenOrphaned() {
+        return Optional.ofNullable(whenOrphaned);
+    }
+
+    /** Reports the kits when they are loaded, and warms up those that are used. */
+    public void describe() {
+        var _ = read();
+    }
+
+    private CompletableFuture<FromHost.Ready> read() {
+        return catalogue.load().thenApply(ready -> {
+            out.accept(ready);
+            warmUps.begin();
+            return ready;
+        });
+    }
+
+    /** From now on checks once a second for changed scripts, and reports them when they are loaded. Stops idle script engines. */
+    public void watch() {
+        Thread.ofPlatform().name("idle-engines").daemon().start(() -> {
+            while (true) {
+                LockSupport.parkNanos(ENGINE_IDLE.toNanos());
+                warmUps.stopIdleEngines();
+            }
+        });
+        Thread.ofPlatform().name("watch-scripts").daemon().start(() -> {
+            while (true) {
+                LockSupport.parkNanos(LOOK_EVERY.toNanos());
+                if (catalogue.hasChanged()) {
+                    var _ = read().handle((ready, e) -> true).join();
+                }
+            }
+        });
+    }
+
+    private void describe(long number, String name) {
+        try {
+            if (!Adapters.isAdapted(name)) {
+                read().join(); // its files may just have been copied
+            }
+            out.accept(new FromHost.Described(number, Optional.of(catalogue.describe(name)), ""));
+        } catch (Throwable e) {
+            out.accept(new FromHost.Described(number, Optional.empty(), Reasons.of(e)));
+        }
+    }
+
+    private void start(ActionRequest request) {
+        ActionRun run = new ActionRun(request, settings, hostId, rights, out);
+        rights.reached(request.tag(), request.epoch());
+        synchronized (this) {
+            Deque<ActionRun> lane = lanes.computeIfAbsent(request.tag(), tag -> new ArrayDeque<>());
+            giveWay(lane, request);
+            lane.add(run);
+            if (lane.size() > 1) {
+                return;
+            }
+        }
+        launch(run);
+    }
+
+    private void giveWay(Deque<ActionRun> lane, ActionRequest request) {
+        lane.stream()
+                .filter(run -> run.request().action().givesWayTo(request.action()))
+                .forEach(run -> stop(run, Outcome.CANCELLED, run == lane.peek()));
+    }
+
+    private synchronized void cancel(long actionId) {
+        for (Deque<ActionRun> lane : lanes.values()) {
+            for (ActionRun run : lane) {
+                if (run.request().actionId() == actionId) {
+                    stop(run, Outcome.CANCELLED, run == lane.peek());
+                }
+            }
+        }
+    }
+
+    private void launch(ActionRun run) {
+        ActionRequest request = run.request();
+        Thread.ofPlatform()
+                .name(request.tag() + "." + request.action().word() + "#" + request.actionId())
+                .daemon()
+                .start(() -> perform(run));
+    }
+
+    private void perform(ActionRun run) {
+        var deadline = clock.schedule(
+                () -> stop(run, Outcome.TIMED_OUT, true), run.request().timeoutMillis(), TimeUnit.MILLISECONDS);
+        FromHost.Finished finished = run.request().mayChange() ? performRecorded(run) : run.perform(catalogue);
+        deadline.cancel(false);
+        ActionRun next = leave(run);
+        out.accept(finished);
+        if (next != null) {
+            launch(next);
+        }
+    }
+
+    /** Lets the guard know until when calls of the action may take effect. A healthy check leaves none behind. */
+    private FromHost.Finished performRecorded(ActionRun run) {
+        try {
+            calls.begin();
+        } catch (IOException e) {
+            run.log().warn("cannot tell the guard that an action runs: {}", e.toString());
+        }
+        FromHost.Finished finished = run.perform(catalogue);
+        boolean leftNoCall = run.request().action().isLook() && finished.outcome() == Outcome.HEALTHY;
+        try {
+            calls.end(leftNoCall ? 0 : endOfCallsSentNow());
+        } catch (IOException e) {
+            run.log().debug("cannot tell the guard that no action runs: {}", e.toString()); // it waits longer then
+        }
+        return finished;
+    }
+
+    private long endOfCallsSentNow() {
+        return Boottime.nanos() + settings.longestCall().toNanos();
+    }
+
+    private synchronized @Nullable ActionRun leave(ActionRun run) {
+        Deque<ActionRun> lane = lanes.getOrDefault(run.request().tag(), new ArrayDeque<>());
+        lane.remove(run);
+        if (lane.isEmpty()) {
+            lanes.remove(run.request().tag());
+        }
+        return lane.peek();
+    }
+
+    private void stop(ActionRun run, Outcome cause, boolean running) {
+        run.stop(cause);
+        if (running) {
+            var _ = clock.schedule(() -> giveUpWhenStill(run), GRACE.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void giveUpWhenStill(ActionRun run) {
+        if (isThere(run)) {
+            out.accept(run.abandoned());
+            exit.accept(HostExit.STUCK_ACTION);
+        }
+    }
+
+    private synchronized boolean isThere(ActionRun run) {
+        return lanes.getOrDefault(run.request().tag(), new ArrayDeque<>()).contains(run);
+    }
+}

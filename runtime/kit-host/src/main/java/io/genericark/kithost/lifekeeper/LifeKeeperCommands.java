@@ -1,0 +1,98 @@
+package io.genericark.kithost.lifekeeper;
+
+import io.genericark.api.KitContext;
+import io.genericark.kitclient.protocol.PeerNode;
+import io.genericark.kithost.calls.HostContext;
+import io.genericark.kithost.child.BundledCommands;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * The environment that a script of LifeKeeper's Generic ARK expects: its commands in PATH and below LKROOT, the Perl library there, its
+ * parameters as variables NAME and NAME_TAG. Thread-safe; blocks on the file system for the first action.
+ */
+public final class LifeKeeperCommands {
+
+    private static final BundledCommands COMMANDS = BundledCommands.oneFile(
+            LifeKeeperCommands.class,
+            "commands",
+            List.of(
+                    "LKlog",
+                    "dep_list",
+                    "eqv_list",
+                    "flg_create",
+                    "flg_list",
+                    "flg_remove",
+                    "flg_test",
+                    "getlocks",
+                    "ins_list",
+                    "ins_setinfo",
+                    "ins_setstate",
+                    "lcdremexec",
+                    "lcduname",
+                    "lk_log",
+                    "lklog",
+                    "perform_action",
+                    "rlslocks",
+                    "sendevent",
+                    "sys_list"));
+
+    private static final BundledCommands PERL =
+            BundledCommands.files(LifeKeeperCommands.class, "perl", List.of("perl"));
+    private static final BundledCommands DEFINITIONS =
+            BundledCommands.files(LifeKeeperCommands.class, "perl", List.of("LifeKeeper.pl"));
+    private static final BundledCommands LIBRARY = BundledCommands.files(
+            LifeKeeperCommands.class, "perl", List.of("LK.pm", "LKBase.pm", "RKActionHandler.pm"));
+
+    private static final Set<Path> PUT = ConcurrentHashMap.newKeySet();
+
+    private LifeKeeperCommands() {}
+
+    /**
+     * The variables in addition to the {@code ARK_*} variables. A parameter never replaces a variable that this process already
+     * has, such as PATH or HOME. Empty outside of a kit-host, which has the directories for commands and flags.
+     */
+    public static Map<String, String> environment(KitContext ctx) {
+        if (!(ctx instanceof HostContext host)) {
+            return Map.of();
+        }
+        Path root = root(host);
+        Path bin = root.resolve("bin");
+        if (PUT.add(root)) {
+            COMMANDS.putInto(bin);
+            PERL.putInto(bin);
+            DEFINITIONS.putInto(root);
+            LIBRARY.putInto(root.resolve("lib"));
+        }
+        Map<String, String> environment = parameters(ctx);
+        environment.put("LKROOT", root.toString());
+        environment.put("ARK_FLAGS", root.resolve("flags").toString());
+        environment.put("ARK_PEERS", host.peers().stream().map(PeerNode::name).collect(Collectors.joining(" ")));
+        environment.put("PATH", bin + ":" + System.getenv().getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin"));
+        return environment;
+    }
+
+    /** The directory that takes the place of {@code /opt/LifeKeeper}. */
+    static Path root(HostContext host) {
+        return host.state().toAbsolutePath().resolveSibling("lifekeeper");
+    }
+
+    private static Map<String, String> parameters(KitContext ctx) {
+        Map<String, String> variables = new HashMap<>();
+        String tag = "_" + ctx.tag().replaceAll("[^A-Za-z0-9]", "_");
+        ctx.parameters().asTexts().forEach((name, text) -> {
+            String variable = name.toUpperCase(Locale.ROOT).replace('-', '_');
+            if (!System.getenv().containsKey(variable) && !variable.startsWith("LD_")) {
+                variables.put(variable, text);
+                variables.put(variable + tag, text);
+            }
+        });
+        return variables;
+    }
+}

@@ -1,0 +1,317 @@
+package io.genericark.kithost.script;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.genericark.api.Ability;
+import io.genericark.api.DataCheck;
+import io.genericark.api.Health;
+import io.genericark.api.KitContext;
+import io.genericark.api.KitDescriptor;
+import io.genericark.api.KitException;
+import io.genericark.api.LetGoStep;
+import io.genericark.api.Plannable;
+import io.genericark.api.Preflight;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kithost.child.ActionProcesses;
+import io.genericark.kithost.child.ChildResult;
+import io.genericark.kithost.child.Children;
+import io.genericark.kithost.child.ExecRequest;
+import io.genericark.kithost.child.ScriptFault;
+import io.genericark.kithost.lifekeeper.LifeKeeperCommands;
+import io.genericark.kithost.lifekeeper.LifeKeeperPaths;
+import io.genericark.text.HoconFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A kit of executables: a directory with {@code restore}, {@code remove} and optionally {@code quickCheck}, {@code recover}
+ * and {@code letgo}, or one file that gets the action as its first argument. They are called with {@code -t TAG -i ID},
+ * {@code ARK_*} variables and {@link LifeKeeperCommands}. Exit code 0 means success; otherwise the last lines of standard
+ * error are the reason.
+ *
+ * <p>Thread-safe; blocks as its scripts do.
+ */
+public final class ExecutableKit extends ScriptKit implements Plannable, Preflight {
+
+    private static final Config INFO = ConfigFactory.parseString(
+            "parameters { info { help = \"the info string of a LifeKeeper resource: field 6 of ins_list\" } }");
+
+    private static final Pattern ONE_FILE = Pattern.compile("[^.]+(\\.sh)?");
+    private static final int UNIMPLEMENTED = 3;
+
+    private enum Form {
+        DIRECTORY,
+        ONE_FILE
+    }
+
+    private final Form form;
+    private final Path location;
+
+    private ExecutableKit(
+            KitDescriptor descriptor,
+            Set<Ability> abilities,
+            Path location,
+            Form form,
+            Children children,
+            boolean remote) {
+        super(
+                descriptor,
+                abilities,
+                form == Form.DIRECTORY ? location : location.resolveSibling("."),
+                children,
+                remote);
+        this.form = form;
+        this.location = location;
+    }
+
+    /** Whether a directory contains any file of such a kit. */
+    public static boolean looksLikeOne(Path directory) {
+        return KitAction.FUNCTIONS.stream().anyMatch(action -> Files.exists(directory.resolve(action.word())));
+    }
+
+    /**
+     * Creates a kit from a directory.
+     *
+     * @throws IllegalArgumentException when something is missing or wrong
+     */
+    public static ExecutableKit load(Path given, Children children) {
+        Path directory = given.toAbsolutePath().normalize();
+        Config config = withInfo(directory.resolve("kit.conf"));
+        KitDescriptor descriptor = ScriptDescription.read(String.valueOf(directory.getFileName()), config);
+        Set<Ability> abilities = abilities(action ->
+                (action.script() != KitAction.Script.IF_EXECUTABLE || isProgram(directory.resolve(action.word())))
+                        && has(directory, action.word()));
+        requireInterpreter(directory.resolve("letgo"));
+        return new ExecutableKit(
+                descriptor, abilities, directory, Form.DIRECTORY, children, ScriptDescription.remote(config));
+    }
+
+    /** Whether a file is such a kit by itself: it is executable, and has no extension or {@code .sh}. */
+    public static boolean isOne(Path file) {
+        return isProgram(file)
+                && ONE_FILE.matcher(String.valueOf(file.getFileName())).matches();
+    }
+
+    private static boolean isProgram(Path file) {
+        return Files.isRegularFile(file) && Files.isExecutable(file);
+    }
+
+    /**
+     * Creates a kit from one file, which gets the action as its first argument.
+     *
+     * @throws IllegalArgumentException when its {@code NAME.conf} is wrong
+     */
+    public static ExecutableKit loadFile(Path given, Children children) {
+        Path file = given.toAbsolutePath().normalize();
+        requireInterpreter(file);
+        Config config = config(description(file));
+        return new ExecutableKit(
+                ScriptDescription.read(name(file), config),
+                abilities(action -> action.script() == KitAction.Script.ANY_FORM),
+                file,
+                Form.ONE_FILE,
+                children,
+                ScriptDescription.remote(config));
+    }
+
+    /** The description of a kit of one file; need not exist. */
+    static Path description(Path file) {
+        return file.resolveSibling(name(file) + ".conf");
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("\\.sh$", "");
+    }
+
+    private static Config config(Path file) {
+        try {
+            Config config = Files.exists(file) ? HoconFile.parse(file).resolve() : ConfigFactory.empty();
+            if (config.hasPath("needs")) {
+                throw new IllegalArgumentException(
+                        file + ": needs has no effect on executables, which can do whatever the runtime's user can;"
+                                + " delete it, or write the kit in JavaScript or Python");
+            }
+            return config;
+        } catch (IOException | ConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** A LifeKeeper script has no description, and gets its parameters in one string. */
+    private static Config withInfo(Path file) {
+        return Files.exists(file) ? config(file) : INFO;
+    }
+
+    private static boolean has(Path directory, String name) {
+        Path file = directory.resolve(name);
+        if (Files.exists(file) && !Files.isExecutable(file)) {
+            throw new IllegalArgumentException(name + " is not executable; run chmod +x " + file);
+        }
+        requireInterpreter(file);
+        return Files.exists(file);
+    }
+
+    /** Refuses an existing file that no machine could start. */
+    private static void requireInterpreter(Path file) {
+        ScriptFault.beforeStart(file).ifPresent(fault -> {
+            throw new IllegalArgumentException(fault.why() + ". Next: " + fault.next());
+        });
+    }
+
+    @Override
+    void announce(KitContext ctx) {
+        Path letGo = location.resolve("letgo");
+        if (Files.isExecutable(letGo)) {
+            ctx.letGo(LetGoStep.of(letGo.toString(), "-t", ctx.tag(), "-i", ctx.id()));
+        }
+    }
+
+    @Override
+    void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        output(action, ctx, processes);
+    }
+
+    /** What a successful run has printed. */
+    private String output(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        ChildResult result = run(action, ctx, processes);
+        if (!result.succeeded()) {
+            KitException.Kind kind = result.ending() == ChildResult.Ending.EXITED
+                    ? KitException.Kind.BROKEN
+                    : KitException.Kind.INDETERMINATE;
+            throw new KitException(kind, action.word() + " failed", describe(action, result), "");
+        }
+        return result.out();
+    }
+
+    @Override
+    public Plan plan(KitContext ctx) throws KitException {
+        return run(KitAction.PLAN, ctx, processes -> PrintedAnswers.plan(output(KitAction.PLAN, ctx, processes)));
+    }
+
+    @Override
+    public List<Finding> preflight(KitContext ctx) throws KitException {
+        ChildResult result = run(KitAction.PREFLIGHT, ctx, processes -> run(KitAction.PREFLIGHT, ctx, processes));
+        List<Finding> printed = PrintedAnswers.findings(result.out());
+        if (result.ending() == ChildResult.Ending.EXITED && !printed.isEmpty()) {
+            return printed;
+        }
+        return result.succeeded()
+                ? List.of(new Finding(Severity.OK, "preflight", "found no problem", ""))
+                : findings(KitAction.PREFLIGHT, result);
+    }
+
+    @Override
+    public List<DataCheck.Copy> dataCheck(KitContext ctx) throws KitException {
+        return run(
+                KitAction.DATA_CHECK,
+                ctx,
+                processes -> PrintedAnswers.copies(output(KitAction.DATA_CHECK, ctx, processes)));
+    }
+
+    @Override
+    List<Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        return findings(action, run(action, ctx, processes));
+    }
+
+    @Override
+    void shutDown(KitContext ctx, ActionProcesses processes) throws KitException {
+        act(KitAction.FENCE, ctx, processes);
+    }
+
+    /** Exit code 1 means that there is a problem; standard error says what. */
+    private List<Preflight.Finding> findings(KitAction action, ChildResult result) throws KitException {
+        if (result.succeeded()) {
+            return List.of();
+        }
+        if (result.ending() != ChildResult.Ending.EXITED || result.exitCode() != 1) {
+            throw new KitException(
+                    KitException.Kind.INDETERMINATE, action.word() + " failed", describe(action, result), "");
+        }
+        String[] said = result.lastErrors().split("(^|\\| |\\. )Next: ", 2);
+        String what = said[0].isBlank() ? action.word() + " reports a problem" : said[0].strip();
+        return List.of(new Preflight.Finding(Preflight.Severity.ERROR, what, "", said.length > 1 ? said[1] : ""));
+    }
+
+    @Override
+    Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        ChildResult result = run(action, ctx, processes);
+        if (result.ending() == ChildResult.Ending.TIMED_OUT && isCheckLocal()) {
+            return Health.unanswered(describe(action, result));
+        }
+        if (result.ending() != ChildResult.Ending.EXITED
+                || (form == Form.ONE_FILE && result.exitCode() == UNIMPLEMENTED)) {
+            return Health.unknown(describe(action, result));
+        }
+        return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));
+    }
+
+    /** A kit without {@code kit.conf} may be LifeKeeper's, whose output means nothing. */
+    private Health healthy(ChildResult result) {
+        String warning = PrintedAnswers.warning(result.out());
+        return warning.isEmpty() || !Files.exists(location.resolve("kit.conf"))
+                ? Health.healthy()
+                : Health.healthy(warning);
+    }
+
+    private ChildResult run(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        try {
+            ChildResult result = processes.run(new ExecRequest(
+                    argv(action, ctx),
+                    ctx.timeLeft(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    LifeKeeperCommands.environment(ctx),
+                    Map.of(),
+                    ""));
+            Optional<KitException> unstarted =
+                    LifeKeeperPaths.unstarted(ctx, action, program(action).toString(), result);
+            if (unstarted.isPresent()) {
+                throw unstarted.get();
+            }
+            return result;
+        } catch (InterruptedException e) {
+            throw new KitException(KitException.Kind.INDETERMINATE, action.word(), "interrupted", "");
+        } catch (UncheckedIOException e) {
+            throw new KitException(
+                    KitException.Kind.DENIED,
+                    action.word() + " did not run",
+                    String.valueOf(e.getMessage()),
+                    "check the file and its first line",
+                    e);
+        }
+    }
+
+    private List<String> argv(KitAction action, KitContext ctx) {
+        List<String> argv = new ArrayList<>(List.of(program(action).toString()));
+        if (form == Form.ONE_FILE) {
+            argv.add(action.word());
+        }
+        argv.addAll(List.of("-t", ctx.tag(), "-i", ctx.id()));
+        return argv;
+    }
+
+    private Path program(KitAction action) {
+        return form == Form.ONE_FILE ? location : location.resolve(action.word());
+    }
+
+    private String describe(KitAction action, ChildResult result) {
+        return switch (result.ending()) {
+            case EXITED -> action.word() + " ended with exit code " + result.exitCode() + said(result.lastErrors());
+            case TIMED_OUT -> action.word() + " timed out" + said(result.lastErrors());
+            case FLOODED -> action.word() + " wrote too much output" + said(result.lastErrors());
+        };
+    }
+
+    private static String said(String text) {
+        return text.isEmpty() ? "" : ": " + text;
+    }
+}

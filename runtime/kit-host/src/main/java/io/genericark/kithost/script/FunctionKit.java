@@ -1,0 +1,221 @@
+package io.genericark.kithost.script;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.genericark.api.Ability;
+import io.genericark.api.DataCheck;
+import io.genericark.api.Health;
+import io.genericark.api.KitContext;
+import io.genericark.api.KitDescriptor;
+import io.genericark.api.KitException;
+import io.genericark.api.ParameterSpec;
+import io.genericark.api.Plannable;
+import io.genericark.api.Preflight;
+import io.genericark.api.RecoveryKit;
+import io.genericark.api.Warmable;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kithost.calls.HasNeeds;
+import io.genericark.kithost.calls.HostContext;
+import io.genericark.kithost.calls.HostFunctions;
+import io.genericark.kithost.calls.Needs;
+import io.genericark.kithost.child.ActionProcesses;
+import io.genericark.kithost.child.Children;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A kit that is a file with the functions {@code restore}, {@code remove} and optionally {@code quickCheck} and
+ * {@code recover}, which get {@code ctx}. Throwing means failure; the thrown object may have a {@code kind}.
+ * {@code quickCheck} returns true, false, or {@code {health: ..., reason, warning}}.
+ *
+ * <p>Thread-safe; blocks as its script does.
+ */
+public final class FunctionKit extends ScriptKit implements Plannable, Preflight, HasNeeds, Warmable {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final ScriptFile file;
+    private final Needs needs;
+
+    private FunctionKit(
+            ScriptFile file,
+            Path directory,
+            Children children,
+            KitDescriptor descriptor,
+            Set<Ability> abilities,
+            Needs needs,
+            boolean remote) {
+        super(descriptor, abilities, directory, children, remote);
+        this.file = file;
+        this.needs = needs;
+    }
+
+    /**
+     * Creates a kit from a file.
+     *
+     * @param name the file's name without extension
+     * @param directory the working directory of its processes
+     * @return empty when the file has neither a kit object nor one of the functions: other files may import it
+     * @throws Undecided when loading it timed out
+     * @throws IllegalArgumentException when something is missing or wrong
+     */
+    static Optional<RecoveryKit> load(ScriptFile file, String name, Path directory, Children children) {
+        JsonNode description = describe(file);
+        List<String> functions = description
+                .path("functions")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+        JsonNode kit = description.path("kit");
+        if (functions.isEmpty() && kit.isMissingNode()) {
+            return Optional.empty();
+        }
+        Set<Ability> abilities = abilities(action -> functions.contains(action.word()));
+        Config config = kit.isObject() ? ConfigFactory.parseString(kit.toString()) : ConfigFactory.empty();
+        return Optional.of(new FunctionKit(
+                file,
+                directory,
+                children,
+                ScriptDescription.read(name, config),
+                abilities,
+                ScriptDescription.needs(config),
+                ScriptDescription.remote(config)));
+    }
+
+    private static JsonNode describe(ScriptFile file) {
+        try {
+            return JSON.readTree(file.describe()).path("value");
+        } catch (KitException e) {
+            String why = "the file cannot be loaded: " + e.getMessage();
+            throw switch (e.kind()) {
+                case TRANSIENT, INDETERMINATE -> new Undecided(why, e);
+                case DENIED, BROKEN, NOT_STARTED -> new IllegalArgumentException(why, e);
+            };
+        }
+    }
+
+    @Override
+    void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        call(action, ctx, processes);
+    }
+
+    @Override
+    public void warmUp() throws KitException {
+        file.warmUp();
+    }
+
+    boolean runsOn(PolyglotEngine.Language language) {
+        return switch (file) {
+            case JavaScriptFile _ -> language == PolyglotEngine.Language.JAVASCRIPT;
+            case GraalPythonFile _ -> language == PolyglotEngine.Language.PYTHON;
+            case SystemPythonFile _ -> false;
+        };
+    }
+
+    @Override
+    Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        return health(call(action, ctx, processes));
+    }
+
+    @Override
+    public Plan plan(KitContext ctx) throws KitException {
+        return run(KitAction.PLAN, ctx, processes -> Answers.plan(call(KitAction.PLAN, ctx, processes)));
+    }
+
+    @Override
+    public List<Finding> preflight(KitContext ctx) throws KitException {
+        return findingsBy(KitAction.PREFLIGHT, ctx);
+    }
+
+    @Override
+    public List<DataCheck.Copy> dataCheck(KitContext ctx) throws KitException {
+        return run(KitAction.DATA_CHECK, ctx, processes -> Answers.copies(call(KitAction.DATA_CHECK, ctx, processes)));
+    }
+
+    @Override
+    List<Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        return Answers.findings(action, call(action, ctx, processes));
+    }
+
+    /** Only {@code true} is a confirmation: a script that returns nothing may have forgotten to wait. */
+    @Override
+    void shutDown(KitContext ctx, ActionProcesses processes) throws KitException {
+        JsonNode answer = call(KitAction.FENCE, ctx, processes);
+        if (!answer.isBoolean() || !answer.asBoolean()) {
+            throw new KitException(
+                    KitException.Kind.INDETERMINATE,
+                    "it is not certain that " + ctx.id() + " is off",
+                    "fence returned " + (answer.isMissingNode() ? "nothing" : answer)
+                            + "; it must return true when the machine is off",
+                    "");
+        }
+    }
+
+    @Override
+    public Needs needs() {
+        return needs;
+    }
+
+    private JsonNode call(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
+        String answer = file.call(
+                action.word(),
+                new ScriptFile.Action(
+                        facts(ctx), new HostFunctions(ctx, processes, needs), ctx.log(), processes, ctx.timeLeft()));
+        return JSON.readTree(answer).path("value");
+    }
+
+    private static Health health(JsonNode answer) {
+        if (answer.isBoolean()) {
+            return answer.asBoolean() ? Health.healthy() : Health.failed("quickCheck returned false");
+        }
+        String reason = answer.path("reason").asString("");
+        String warning = answer.path("warning").asString("");
+        return switch (answer.path("health").asString("").toLowerCase(Locale.ROOT)) {
+            case "healthy" -> warning.isEmpty() ? Health.healthy() : Health.healthy(warning);
+            case "drifted" -> Health.drifted(reason.isEmpty() ? "quickCheck returned drifted, no reason" : reason);
+            case "failed" -> Health.failed(reason.isEmpty() ? "quickCheck returned failed, no reason" : reason);
+            case "unanswered" ->
+                Health.unanswered(reason.isEmpty() ? "quickCheck returned unanswered, no reason" : reason);
+            case "unknown" -> Health.unknown(reason.isEmpty() ? "quickCheck returned unknown, no reason" : reason);
+            default ->
+                Health.unknown("quickCheck returned " + (answer.isMissingNode() ? "nothing" : answer)
+                        + "; it must return true, false or {health: 'healthy' | 'drifted' | 'failed' |"
+                        + " 'unanswered' | 'unknown', reason}");
+        };
+    }
+
+    private String facts(KitContext ctx) {
+        Map<String, Object> parameters = new HashMap<>();
+        for (ParameterSpec spec : descriptor().parameters()) {
+            if (ctx.parameters().find(spec.name()).isPresent()) {
+                parameters.put(spec.name(), value(spec, ctx));
+            }
+        }
+        return JSON.writeValueAsString(Map.of(
+                "tag", ctx.tag(),
+                "id", ctx.id(),
+                "node", ctx.node(),
+                "epoch", ctx.epoch(),
+                "longestCall", ctx.longestCall().toMillis(),
+                "parameters", parameters,
+                "peers", ctx instanceof HostContext host ? host.peers() : List.of(),
+                "dryRun", ctx instanceof HostContext host && host.dryRun()));
+    }
+
+    private static Object value(ParameterSpec spec, KitContext ctx) {
+        return switch (spec.type()) {
+            case TEXT -> ctx.parameters().text(spec.name());
+            case INTEGER -> ctx.parameters().integer(spec.name());
+            case FLAG -> ctx.parameters().flag(spec.name());
+            case DURATION -> ctx.parameters().duration(spec.name()).toMillis();
+            case LIST -> ctx.parameters().list(spec.name());
+        };
+    }
+}

@@ -1,0 +1,173 @@
+package io.genericark.kithost.script;
+
+import io.genericark.api.Ability;
+import io.genericark.api.DataCheck;
+import io.genericark.api.DeepCheck;
+import io.genericark.api.Fencing;
+import io.genericark.api.Health;
+import io.genericark.api.KitContext;
+import io.genericark.api.KitDescriptor;
+import io.genericark.api.KitException;
+import io.genericark.api.Preflight;
+import io.genericark.api.RecoveryKit;
+import io.genericark.api.StandbyCheck;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kithost.calls.LocalCheck;
+import io.genericark.kithost.child.ActionProcesses;
+import io.genericark.kithost.child.Children;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The base of all script kits. Restore and recover check the gate first. Processes that a successful restore or recover has
+ * started stay; everything else that an action has started ends with it.
+ *
+ * <p>Thread-safe; blocks as its script does.
+ */
+abstract class ScriptKit implements RecoveryKit, DeepCheck, StandbyCheck, DataCheck, Fencing, LocalCheck {
+
+    private final KitDescriptor descriptor;
+    private final Set<Ability> abilities;
+    private final Path directory;
+    private final Children children;
+    private final boolean remote;
+
+    /**
+     * Creates a kit.
+     *
+     * @param directory the working directory of its processes
+     * @param remote whether its checks ask AWS or another machine
+     */
+    ScriptKit(KitDescriptor descriptor, Set<Ability> abilities, Path directory, Children children, boolean remote) {
+        this.descriptor = descriptor;
+        this.abilities = Set.copyOf(abilities);
+        this.directory = directory;
+        this.children = children;
+        this.remote = remote;
+    }
+
+    /** Runs an action that returns nothing. */
+    abstract void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException;
+
+    /** Runs an action that returns the health of the resource. */
+    abstract Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException;
+
+    /** Runs an action that returns findings. */
+    abstract List<Preflight.Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes)
+            throws KitException;
+
+    /** Shuts another node down, and ends when it is off; called only for kits that can. */
+    abstract void shutDown(KitContext ctx, ActionProcesses processes) throws KitException;
+
+    /** Registers the release step, before anything is put in service. */
+    void announce(KitContext ctx) {}
+
+    /**
+     * Returns the abilities of a kit with these functions or files.
+     *
+     * @throws IllegalArgumentException when it has no restore or no remove, unless it only shuts nodes down
+     */
+    static Set<Ability> abilities(Predicate<KitAction> has) {
+        List<String> missing = List.of(KitAction.RESTORE, KitAction.REMOVE).stream()
+                .filter(has.negate())
+                .map(KitAction::word)
+                .toList();
+        if (!missing.isEmpty() && !(missing.size() == 2 && has.test(KitAction.FENCE))) {
+            throw new IllegalArgumentException(
+                    String.join(" and ", missing) + " is missing; every kit needs restore and remove");
+        }
+        EnumSet<Ability> abilities = EnumSet.noneOf(Ability.class);
+        KitAction.FUNCTIONS.stream()
+                .filter(has)
+                .forEach(action -> action.ability().ifPresent(abilities::add));
+        return abilities;
+    }
+
+    @Override
+    public final KitDescriptor descriptor() {
+        return descriptor;
+    }
+
+    @Override
+    public final Set<Ability> abilities() {
+        return abilities;
+    }
+
+    @Override
+    public final boolean isCheckLocal() {
+        return !remote;
+    }
+
+    @Override
+    public final void restore(KitContext ctx) throws KitException {
+        bringInService(KitAction.RESTORE, ctx);
+    }
+
+    @Override
+    public final void recover(KitContext ctx) throws KitException {
+        bringInService(KitAction.RECOVER, ctx);
+    }
+
+    @Override
+    public final void remove(KitContext ctx) throws KitException {
+        perform(KitAction.REMOVE, ctx);
+    }
+
+    @Override
+    public final Health quickCheck(KitContext ctx) throws KitException {
+        return healthBy(KitAction.QUICK_CHECK, ctx);
+    }
+
+    @Override
+    public final Health deepCheck(KitContext ctx) throws KitException {
+        return healthBy(KitAction.DEEP_CHECK, ctx);
+    }
+
+    @Override
+    public final List<Preflight.Finding> standbyCheck(KitContext ctx) throws KitException {
+        return findingsBy(KitAction.STANDBY_CHECK, ctx);
+    }
+
+    @Override
+    public final void fence(KitContext ctx) throws KitException {
+        ctx.gate().check();
+        run(KitAction.FENCE, ctx, processes -> {
+            shutDown(ctx, processes);
+            return true;
+        });
+    }
+
+    @Override
+    public final List<Preflight.Finding> fenceCheck(KitContext ctx) throws KitException {
+        return findingsBy(KitAction.FENCE_CHECK, ctx);
+    }
+
+    private void bringInService(KitAction action, KitContext ctx) throws KitException {
+        ctx.gate().check();
+        announce(ctx);
+        perform(action, ctx);
+    }
+
+    private Health healthBy(KitAction action, KitContext ctx) throws KitException {
+        return run(action, ctx, processes -> health(action, ctx, processes));
+    }
+
+    final List<Preflight.Finding> findingsBy(KitAction action, KitContext ctx) throws KitException {
+        return run(action, ctx, processes -> findings(action, ctx, processes));
+    }
+
+    private void perform(KitAction action, KitContext ctx) throws KitException {
+        run(action, ctx, processes -> {
+            act(action, ctx, processes);
+            return true;
+        });
+    }
+
+    /** Runs an action, and kills the processes that it leaves behind unless they are the service. */
+    final <T> T run(KitAction action, KitContext ctx, ActionProcesses.Body<T> body) throws KitException {
+        return new ActionProcesses(children, ctx, action, directory).during(body);
+    }
+}

@@ -1,0 +1,176 @@
+package io.genericark.kithost.script;
+
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.protocol.RefusedFile;
+import io.genericark.kithost.child.Children;
+import io.genericark.kithost.files.FileName;
+import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.files.Snapshots;
+import io.genericark.kithost.files.TreeStamp;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kits of a scripts directory. A kit is a directory with one of the executables, an executable file, or a JavaScript or
+ * Python file with one of the functions. Other files and directories are helpers and are ignored, as are names that start with
+ * a dot.
+ *
+ * <p>Changed files are loaded again from a copy of the directory, while running actions continue with the previous copy. A file
+ * that can no longer be loaded is refused, and its last good version stays in use. Loading that timed out is retried after
+ * growing pauses.
+ *
+ * <p>Thread-safe; blocks while files are read and scripts describe themselves.
+ */
+public final class ScriptKits {
+
+    private final Path directory;
+    private final Snapshots snapshots;
+    private final ScriptLoader loader;
+    private final Map<String, LoadedScript> loaded = new TreeMap<>();
+    private volatile Optional<RefusedFile> unreadable = Optional.empty();
+    private volatile TreeStamp seen = TreeStamp.NONE;
+    private volatile Again again = Again.NEVER;
+
+    /** When to retry files whose loading timed out; {@code at} by {@link System#nanoTime}. */
+    private record Again(long at, Duration pause) {
+        static final Again NEVER = new Again(0, Duration.ZERO);
+        private static final Duration FIRST = Duration.ofSeconds(2);
+        private static final Duration LONGEST = Duration.ofMinutes(5);
+
+        Again next() {
+            Duration longer = pause.isZero() ? FIRST : pause.multipliedBy(2);
+            Duration bounded = longer.compareTo(LONGEST) < 0 ? longer : LONGEST;
+            return new Again(System.nanoTime() + bounded.toNanos(), bounded);
+        }
+
+        boolean isDue() {
+            return !pause.isZero() && System.nanoTime() - at >= 0;
+        }
+    }
+
+    /**
+     * For a directory that need not exist.
+     *
+     * @param work the directory for copies of it; used only by this process
+     */
+    public ScriptKits(Path directory, Children children, Python python, Path work) {
+        this.directory = directory.toAbsolutePath().normalize();
+        this.snapshots = new Snapshots(this.directory, work);
+        this.loader = new ScriptLoader(this.directory, children, python);
+    }
+
+    /** Whether something has changed since the last load, or must be retried. Cheap: reads no file. */
+    public boolean hasChanged() {
+        try {
+            return again.isDue() || !TreeStamp.of(directory).equals(seen);
+        } catch (IOException e) {
+            return unreadable.isEmpty(); // so that the next load reports the problem, once
+        }
+    }
+
+    /**
+     * Loads what has changed, and passes on all kits.
+     *
+     * @param found receives each kit
+     * @param refused receives each entry that looks like a kit but cannot be used
+     */
+    public synchronized void load(Consumer<FoundKit> found, Consumer<RefusedFile> refused) {
+        if (hasChanged()) {
+            read();
+        }
+        unreadable.ifPresent(refused);
+        loaded.values().forEach(each -> {
+            each.kit().ifPresent(found);
+            each.refusal().ifPresent(why -> refused.accept(new RefusedFile(each.source(), why)));
+        });
+    }
+
+    private void read() {
+        try {
+            seen = TreeStamp.of(directory); // the next check sees later changes
+            refresh();
+            unreadable = Optional.empty();
+        } catch (IOException e) {
+            String why = "the directory cannot be read, so its previous kits stay in use: " + e;
+            unreadable = Optional.of(new RefusedFile(directory.toString(), why));
+        }
+    }
+
+    private void refresh() throws IOException {
+        Path copy = snapshots.take();
+        List<Path> entries = entries();
+        loaded.keySet().retainAll(entries.stream().map(ScriptKits::name).toList());
+        for (Path entry : entries) {
+            look(entry, copy);
+        }
+        for (Path entry : entries) {
+            if (!isUndecided(entry)) {
+                look(entry, copy); // now with the helpers, which are part of the versions of kits
+            }
+        }
+        again = loaded.values().stream().anyMatch(LoadedScript::undecided) ? again.next() : Again.NEVER;
+        snapshots.keep(loaded.values().stream().map(LoadedScript::copy).toList());
+    }
+
+    private boolean isUndecided(Path entry) {
+        LoadedScript known = loaded.get(name(entry));
+        return known != null && known.undecided();
+    }
+
+    /** Loads an entry if it has changed. */
+    private void look(Path entry, Path copy) {
+        LoadedScript before = loaded.get(name(entry));
+        loaded.put(name(entry), look(entry, copy, before));
+    }
+
+    private LoadedScript look(Path entry, Path copy, @Nullable LoadedScript before) {
+        Optional<String> unnamed = FileName.problem(entry);
+        if (unnamed.isPresent()) {
+            return LoadedScript.refused(entry.toString(), copy, LoadedScript.Version.NONE, unnamed.get());
+        }
+        try {
+            LoadedScript.Version version = loader.version(entry, copy, this::isHelper);
+            if (before != null && before.isStill(version)) {
+                return before;
+            }
+            return before != null && before.copy().equals(copy)
+                    ? before.with(version)
+                    : loader.load(entry, copy, version).after(before);
+        } catch (IOException | UncheckedIOException e) {
+            return LoadedScript.refused(
+                            entry.toString(), copy, LoadedScript.Version.NONE, "it cannot be read: " + e.getMessage())
+                    .after(before);
+        }
+    }
+
+    /** Whether a file directly below the directory is known not to be a kit, so that kits may import it. */
+    private boolean isHelper(String name) {
+        LoadedScript known = loaded.get(name);
+        return known != null && known.isHelper();
+    }
+
+    private List<Path> entries() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(entry -> !name(entry).startsWith("."))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static String name(Path entry) {
+        return String.valueOf(entry.getFileName());
+    }
+}

@@ -1,0 +1,166 @@
+package io.genericark.kithost.script;
+
+import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kithost.child.Children;
+import io.genericark.kithost.files.FoundKit;
+import io.genericark.text.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the entries of a scripts directory: files of functions from a copy, executables from the original. Used by one thread at
+ * a time; blocks while files are read and scripts describe themselves.
+ */
+final class ScriptLoader {
+
+    private static final Pattern JAVASCRIPT = Pattern.compile("\\.m?js$");
+    private static final Pattern PYTHON = Pattern.compile("\\.py$");
+
+    /** The declaration in the first two lines by which Python knows another encoding than UTF-8. */
+    private static final Pattern ENCODING =
+            Pattern.compile("\\A([ \t\f]*(#.*)?\\R)?[ \t\f]*#.*?coding[:=][ \t]*[-\\w.]+");
+
+    private final Path directory;
+    private final Children children;
+    private final Python python;
+    private @Nullable PythonContexts contexts;
+
+    /** For a scripts directory. */
+    ScriptLoader(Path directory, Children children, Python python) {
+        this.directory = directory;
+        this.children = children;
+        this.python = python;
+    }
+
+    /**
+     * Returns the version of an entry. For a file of functions it includes the helpers in the same language, which the file may
+     * import.
+     *
+     * @param copy the copy of the scripts directory
+     * @param isHelper whether kits may import a file directly below the directory
+     */
+    LoadedScript.Version version(Path entry, Path copy, Predicate<String> isHelper) throws IOException {
+        if (Files.isDirectory(entry)) {
+            List<KitAction> executable = KitAction.FUNCTIONS.stream()
+                    .filter(action -> Files.isExecutable(entry.resolve(action.word())))
+                    .toList();
+            return version(ContentHash.ofAll(entry), executable);
+        }
+        Path file = copy.resolve(name(entry));
+        Optional<Pattern> language = language(name(entry));
+        List<Path> files = new ArrayList<>(language.isPresent() ? helpers(copy, language.get(), isHelper) : List.of());
+        files.remove(file);
+        files.add(file);
+        boolean isKit = ExecutableKit.isOne(entry);
+        Path description = ExecutableKit.description(file);
+        if (isKit && Files.exists(description)) {
+            files.add(description);
+        }
+        String hash = files.size() == 1 ? ContentHash.of(file) : ContentHash.of(copy, files);
+        return version(hash, Files.getLastModifiedTime(file) + (isKit ? " executable" : ""));
+    }
+
+    private static LoadedScript.Version version(String hash, Object more) {
+        return new LoadedScript.Version(hash, hash + " " + more);
+    }
+
+    private List<Path> helpers(Path copy, Pattern language, Predicate<String> isHelper) throws IOException {
+        try (Stream<Path> all = Files.walk(copy)) {
+            return all.filter(Files::isRegularFile)
+                    .filter(file -> language.matcher(name(file)).find())
+                    .filter(file -> {
+                        Path top = copy.relativize(file).getName(0);
+                        return copy.resolve(top).equals(file)
+                                ? isHelper.test(top.toString())
+                                : !ExecutableKit.looksLikeOne(directory.resolve(top));
+                    })
+                    .toList();
+        }
+    }
+
+    /** Loads an entry. The result also contains errors. */
+    LoadedScript load(Path entry, Path copy, LoadedScript.Version version) {
+        try {
+            return kit(entry, copy)
+                    .map(kit -> LoadedScript.kit(new FoundKit(kit, entry.toString(), version.hash()), copy, version))
+                    .orElse(LoadedScript.helper(entry.toString(), copy, version));
+        } catch (Undecided e) {
+            return LoadedScript.undecided(entry.toString(), copy, version, String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            return LoadedScript.refused(entry.toString(), copy, version, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<RecoveryKit> kit(Path entry, Path copy) {
+        if (Files.isDirectory(entry)) {
+            return ExecutableKit.looksLikeOne(entry)
+                    ? Optional.of(ExecutableKit.load(entry, children))
+                    : Optional.empty();
+        }
+        if (ExecutableKit.isOne(entry)) {
+            return Optional.of(ExecutableKit.loadFile(entry, children));
+        }
+        String name = name(entry);
+        Optional<Pattern> language = language(name);
+        return language.isEmpty() ? Optional.empty() : functions(name, copy, language.get());
+    }
+
+    private Optional<RecoveryKit> functions(String name, Path copy, Pattern language) {
+        requireText(directory.resolve(name), copy.resolve(name), language);
+        ScriptFile file = file(copy.resolve(name), copy, language);
+        return FunctionKit.load(file, language.matcher(name).replaceFirst(""), directory, children);
+    }
+
+    /** Names the original, which an operator can convert. */
+    private static void requireText(Path original, Path copy, Pattern language) {
+        try {
+            byte[] content = Files.readAllBytes(copy);
+            if (language.equals(JAVASCRIPT)) {
+                var _ = TextFile.decode(original, content);
+            } else if (!ENCODING.matcher(new String(content, StandardCharsets.ISO_8859_1))
+                    .find()) {
+                TextFile.requireUtf8(original, content);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static Optional<Pattern> language(String name) {
+        return Stream.of(JAVASCRIPT, PYTHON)
+                .filter(language -> language.matcher(name).find())
+                .findFirst();
+    }
+
+    private ScriptFile file(Path file, Path copy, Pattern language) {
+        if (language.equals(JAVASCRIPT)) {
+            return new JavaScriptFile(file, copy);
+        }
+        return python.isGraalPy()
+                ? new GraalPythonFile(file, copy, contexts())
+                : new SystemPythonFile(Python.interpreter(), file, copy, children);
+    }
+
+    private PythonContexts contexts() {
+        if (contexts == null) {
+            contexts = new PythonContexts();
+        }
+        return contexts;
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+}

@@ -1,0 +1,353 @@
+package io.genericark.authoring.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.genericark.api.FreePort;
+import io.genericark.authoring.conformance.Result.Verdict;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kithost.SampleKits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses real kit-hosts: the samples keep every promise, and a kit that breaks one gets a report that names it. */
+@Tag("ci")
+class ConformanceTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aServiceThatAnswersNoMoreIsNoticedByTheSampleOfExecutables() throws Exception {
+        var subject = sample("http-echo", Map.of("port", Integer.toString(FreePort.next())), Map.of());
+
+        var results = run(subject, only("frozen"));
+
+        assertThat(results).singleElement().satisfies(result -> {
+            assertThat(result.verdict()).isEqualTo(Verdict.PASS);
+            assertThat(result.text()).startsWith("quickCheck returned FAILED");
+        });
+    }
+
+    @Test
+    @Tag("long")
+    void twoResourcesOfOneKitMayWriteToTheSameLog() throws Exception {
+        var first = FreePort.next();
+        var second = FreePort.next();
+
+        var results = run(
+                sample("http-service", served(first), Map.of("command", command(second), "url", url(second))),
+                only("side-by-side"));
+
+        assertThat(results)
+                .singleElement()
+                .satisfies(
+                        result -> assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.PASS));
+    }
+
+    private Map<String, String> served(int port) {
+        return Map.of(
+                "command",
+                command(port),
+                "url",
+                url(port),
+                "log",
+                directory.resolve("service.log").toString());
+    }
+
+    private static String command(int port) {
+        return "exec python3 -m http.server --bind 127.0.0.1 " + port;
+    }
+
+    private static String url(int port) {
+        return "http://127.0.0.1:" + port + "/";
+    }
+
+    @Test
+    @Tag("long")
+    void theSampleForLifeKeeperKeepsEveryPromise() throws Exception {
+        var subject = sample(
+                "lifekeeper-sample",
+                Map.of("info", Integer.toString(FreePort.next())),
+                Map.of("info", Integer.toString(FreePort.next())));
+
+        var results = run(subject, Promises.all());
+
+        assertThat(failed(results)).as("%s", results).isEmpty();
+        assertThat(results)
+                .filteredOn(result -> result.name().equals("side-by-side"))
+                .extracting(Result::verdict)
+                .containsExactly(Verdict.PASS);
+    }
+
+    @Test
+    @Tag("long")
+    void aPidFileThatTwoResourcesShareIsFound() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("shared.js"), """
+            export const kit = { parameters: { port: { type: 'integer', default: 8080 } } };
+            const file = '%s';
+            const running = (ctx) => ctx.processes({ pidFile: file });
+            export function restore(ctx) {
+              ctx.writeFile(file, ctx.exec(['sh', '-c', 'sleep 600 >/dev/null 2>&1 & echo $!']).stdout);
+            }
+            export function remove(ctx) {
+              running(ctx).forEach(({ pid }) => ctx.kill(pid, 'KILL'));
+              ctx.removeFile(file);
+            }
+            export function quickCheck(ctx) { return running(ctx).length > 0; }
+            """.formatted(directory.resolve("pid")));
+
+        assertThat(run(Subject.of("shared", Map.of(), scripts, directory), only("side-by-side")))
+                .singleElement()
+                .satisfies(result -> {
+                    assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
+                    assertThat(result.text())
+                            .startsWith("when the second resource was removed, quickCheck of the first one returned");
+                    assertThat(result.next()).contains("ARK_TAG");
+                });
+    }
+
+    @Test
+    @Tag("long")
+    void aServerThatEndsWithTheResourceThatStartedItIsFound() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("shared.js"), """
+            export const kit = { parameters: { port: { type: 'integer', default: 8080 } } };
+            const file = '%s';
+            const running = (ctx) => ctx.processes({ pidFile: file });
+            export function restore(ctx) {
+              if (running(ctx).length > 0) return;
+              ctx.writeFile(file, ctx.exec(['sh', '-c', 'sleep 600 >/dev/null 2>&1 & echo $!']).stdout);
+            }
+            export function remove(ctx) { ctx.processes({ tag: ctx.tag }).forEach(({ pid }) => ctx.kill(pid, 'KILL')); }
+            export function quickCheck(ctx) { return running(ctx).length > 0; }
+            """.formatted(directory.resolve("pid")));
+
+        assertThat(run(Subject.of("shared", Map.of(), scripts, directory), only("side-by-side")))
+                .singleElement()
+                .satisfies(result -> {
+                    assertThat(result.verdict()).isEqualTo(Verdict.FAIL);
+                    assertThat(result.text())
+                            .startsWith("when the first resource was removed, quickCheck of the second one returned");
+                    assertThat(result.next()).contains("shared: true");
+                });
+    }
+
+    @Test
+    @Tag("long")
+    void aRepeatedRestoreThatInterruptsTheServiceIsSaidToDoSo() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("restarts.js"), """
+            export function restore(ctx) { remove(ctx); ctx.exec(['sh', '-c', 'sleep 600 >/dev/null 2>&1 &']); }
+            export function remove(ctx) { ctx.processes({ tag: ctx.tag }).forEach(({ pid }) => ctx.kill(pid, 'KILL')); }
+            export function quickCheck(ctx) { return ctx.processes({ tag: ctx.tag }).length > 0; }
+            """);
+
+        assertThat(run(Subject.of("restarts", Map.of(), scripts, directory), only("restore-twice")))
+                .singleElement()
+                .satisfies(result -> {
+                    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
+                    assertThat(result.text()).startsWith("it restarted the service, which interrupts clients");
+                });
+    }
+
+    @Test
+    @Tag("long")
+    void aHelperOfTheStartMayEndWhenTheKitHostIsReplaced() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("helped.js"), """
+            const running = (ctx) => ctx.processes({ tag: ctx.tag }).filter(({ command }) => command.startsWith('sleep'));
+            const START = 'sleep 600 & setsid tail -s 0.01 --pid=$PPID -f /dev/null &';
+            export function restore(ctx) { ctx.exec(['sh', '-c', `exec >/dev/null 2>&1; ${START}`]); }
+            export function remove(ctx) { ctx.processes({ tag: ctx.tag }).forEach(({ pid }) => ctx.kill(pid, 'KILL')); }
+            export function quickCheck(ctx) { return running(ctx).length > 0; }
+            """);
+
+        assertThat(run(Subject.of("helped", Map.of(), scripts, directory), only("host-replaced")))
+                .singleElement()
+                .satisfies(
+                        result -> assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.PASS));
+    }
+
+    /** One kit with many faults; each costs exactly the promise that it breaks. */
+    @Test
+    void eachBrokenPromiseIsNamedWithWhatWasSeenAndWhatToDo() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("faulty.js"), """
+            export const kit = { version: '1', parameters: {
+              flag: { type: 'text', default: '%s', help: 'the file that is in service while it is there' },
+              password: { type: 'text' } } };
+            const up = (ctx) => ctx.readFile(ctx.param('flag')) !== null;
+            export function restore(ctx) {
+              if (up(ctx)) throw new Error('it is there already');
+              if (ctx.parameters.password) ctx.log.info('with', ctx.parameters.password);
+              ctx.writeFile(ctx.param('flag'), 'up');
+            }
+            export function remove(ctx) { if (!ctx.removeFile(ctx.param('flag'))) throw new Error('it is not there'); }
+            export function quickCheck(ctx) { return up(ctx); }
+            export function recover(ctx) {}
+            """.formatted(directory.resolve("flag")));
+
+        var results = run(Subject.of("faulty", Map.of(), scripts, directory), Promises.all());
+
+        assertThat(failed(results))
+                .contains("described", "remove-unknown", "restore-twice", "remove-twice", "let-go", "secrets")
+                .doesNotContain("bad-parameters", "check-stopped", "restore", "restore-again", "nothing-left");
+        assertThat(failure(results, "described").text()).contains("summary");
+        assertThat(failure(results, "restore-twice").text()).contains("it is there already");
+        assertThat(failure(results, "let-go").text()).contains("HEALTHY");
+        assertThat(failure(results, "let-go").next()).contains("release step");
+        assertThat(failure(results, "secrets").text()).contains("password", "log");
+    }
+
+    @Test
+    @Tag("long")
+    void aCommandCanBreakWhatNoProcessStandsFor() throws Exception {
+        var flag = directory.resolve("flag");
+        var scripts = fileKit(flag, "export function recover(ctx) { restore(ctx); }");
+        var subject = Subject.of("file", Map.of(), scripts, directory);
+
+        assertThat(run(subject, only("killed"))).singleElement().satisfies(result -> {
+            assertThat(result.verdict()).isEqualTo(Verdict.SKIP);
+            assertThat(result.text()).contains("--break");
+        });
+        assertThat(run(broken(subject, "/bin/rm", flag.toString()), only("killed")))
+                .singleElement()
+                .satisfies(result -> assertThat(result.verdict()).isEqualTo(Verdict.PASS));
+    }
+
+    @Test
+    @Tag("long")
+    void aRecoverThatDoesNothingIsFound() throws Exception {
+        var flag = directory.resolve("flag");
+        var scripts = fileKit(flag, "export function recover(ctx) {}");
+
+        assertThat(run(
+                        broken(Subject.of("file", Map.of(), scripts, directory), "/bin/rm", flag.toString()),
+                        only("killed")))
+                .singleElement()
+                .satisfies(result -> assertThat(result.text()).contains("after recover quickCheck returned FAILED"));
+    }
+
+    @Test
+    void aKitThatCannotBeLoadedIsNamedWithTheReason() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("half.js"), "export function restore(ctx) {}");
+
+        assertThatThrownBy(() -> run(Subject.of("half.js", Map.of(), scripts, directory), Promises.all()))
+                .isInstanceOf(Conformance.Unusable.class)
+                .hasMessageContaining("remove is missing");
+        assertThatThrownBy(() -> run(Subject.of("none", Map.of(), scripts, directory), Promises.all()))
+                .isInstanceOf(Conformance.Unusable.class)
+                .hasMessageContaining("there is no kit none");
+    }
+
+    @Test
+    @Tag("long")
+    void aCheckThatRepeatsWhatOnlyARestoreNeedsIsFound() throws Exception {
+        var needed = Files.createFile(directory.resolve("needed"));
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("choosy.js"), """
+            let up = '%s', needed = '%s';
+            export function restore(ctx) { ctx.writeFile(up, ctx.readFile(needed)); }
+            export function remove(ctx) { ctx.removeFile(up); }
+            export function quickCheck(ctx) { return ctx.exists(up) && ctx.exists(needed); }
+            """.formatted(directory.resolve("flag"), needed));
+        var subject = new Subject(
+                "choosy",
+                "",
+                new TreeMap<>(),
+                new TreeMap<>(),
+                scripts,
+                directory,
+                directory.resolve("no-secrets"),
+                List.of(),
+                Optional.empty(),
+                Python.SYSTEM,
+                List.of("/bin/rm", needed.toString()));
+
+        assertThat(run(subject, only("hindered")))
+                .singleElement()
+                .satisfies(result ->
+                        assertThat(result.text()).startsWith("the service works, but quickCheck returned FAILED"));
+    }
+
+    private Path fileKit(Path flag, String more) throws IOException {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("file.js"), """
+            const file = '%s';
+            export function restore(ctx) { ctx.gate(); ctx.writeFile(file, 'up'); }
+            export function remove(ctx) { ctx.removeFile(file); }
+            export function quickCheck(ctx) { return ctx.readFile(file) !== null; }
+            %s
+            """.formatted(flag, more));
+        return scripts;
+    }
+
+    private Subject sample(String kit, Map<String, String> parameters, Map<String, String> second) throws IOException {
+        return new Subject(
+                kit,
+                "",
+                new TreeMap<>(parameters),
+                new TreeMap<>(second),
+                SampleKits.only(kit, directory),
+                directory,
+                directory.resolve("no-secrets"),
+                List.of(),
+                Optional.empty(),
+                Python.AUTO);
+    }
+
+    private static Subject broken(Subject subject, String... command) {
+        return new Subject(
+                subject.kit(),
+                "",
+                subject.parameters(),
+                subject.second(),
+                subject.scripts(),
+                subject.plugins(),
+                subject.secrets(),
+                List.of(command),
+                subject.pidFile(),
+                subject.python());
+    }
+
+    private static List<Promise> only(String... names) {
+        return Promises.all().stream()
+                .filter(promise -> List.of(names).contains(promise.name()))
+                .toList();
+    }
+
+    private List<Result> run(Subject subject, List<Promise> promises) throws Exception {
+        var heard = new ArrayList<Result>();
+        var work = Files.createTempDirectory(directory, "work");
+        var results = Conformance.run(subject, promises, work, heard::add);
+        assertThat(heard).isEqualTo(results);
+        assertThat(results).hasSameSizeAs(promises);
+        return results;
+    }
+
+    private static List<String> failed(List<Result> results) {
+        return results.stream()
+                .filter(result -> result.verdict() == Verdict.FAIL)
+                .map(Result::name)
+                .toList();
+    }
+
+    private static Result failure(List<Result> results, String name) {
+        return results.stream()
+                .filter(result -> result.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}

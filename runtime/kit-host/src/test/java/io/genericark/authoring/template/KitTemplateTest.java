@@ -1,0 +1,189 @@
+package io.genericark.authoring.template;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.genericark.authoring.Scratch;
+import io.genericark.authoring.conformance.Conformance;
+import io.genericark.authoring.conformance.Promise;
+import io.genericark.authoring.conformance.Promises;
+import io.genericark.authoring.conformance.Result;
+import io.genericark.authoring.conformance.Result.Verdict;
+import io.genericark.authoring.conformance.Subject;
+import io.genericark.authoring.lint.Lint;
+import io.genericark.authoring.template.KitTemplate.Names;
+import io.genericark.kitclient.protocol.Python;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What `ark kit new` writes works as it is: lint finds nothing, and it keeps every promise in a real kit-host. */
+@Tag("ci")
+class KitTemplateTest {
+
+    private static final ApiRepository REPOSITORY = new ApiRepository(Path.of("/opt/ark & more/maven"));
+    private static final Names NAMES = new Names("my-service", "0.1.0-SNAPSHOT", "0.1.0", REPOSITORY);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Tag("long")
+    void aKitInJavaScriptKeepsEveryPromise() throws Exception {
+        var files = KitTemplate.JS.write(NAMES, directory);
+
+        assertThat(files).containsExactly(directory.resolve("my-service.js"));
+        assertKeepsEveryPromise();
+    }
+
+    @Test
+    @Tag("long")
+    void aKitInPythonKeepsEveryPromiseOnTheSystemsPython() throws Exception {
+        KitTemplate.PYTHON.write(NAMES, directory);
+
+        assertKept(test(inPython(Python.SYSTEM), Promises.all()));
+    }
+
+    @Test
+    @Tag("long")
+    void aKitInPythonKeepsOnGraalPyWhateverPromiseNeedsOneKitHostOnly() throws Exception {
+        KitTemplate.PYTHON.write(NAMES, directory);
+
+        assertKept(test(
+                inPython(Python.GRAALPY),
+                Promises.all().stream()
+                        .filter(promise ->
+                                !List.of("described", "host-replaced", "let-go").contains(promise.name()))
+                        .toList()));
+    }
+
+    @Test
+    @Tag("long")
+    void aKitOfExecutablesKeepsEveryPromise() throws Exception {
+        var files = KitTemplate.EXECUTABLE.write(NAMES, directory);
+
+        assertThat(files).contains(directory.resolve("my-service/restore"));
+        assertKeepsEveryPromise();
+    }
+
+    @Test
+    @Tag("long")
+    void aProjectInJavaIsBuiltKeepsItsContractAndEveryPromise() throws Exception {
+        KitTemplate.JAVA.write(NAMES, directory);
+        var project = new JavaProject(directory.resolve("my-service"));
+
+        project.compile();
+        assertThat(project.runContract("com.example.kit.MyServiceKitTest")).isGreaterThanOrEqualTo(7);
+        var plugins = Files.createDirectories(directory.resolve("plugins"));
+        project.pack(plugins.resolve("my-service-0.1.0.jar"));
+
+        assertKept(test(
+                new Subject(
+                        "my-service",
+                        "",
+                        new TreeMap<>(
+                                Map.of("file", directory.resolve("in-service").toString())),
+                        new TreeMap<>(Map.of(
+                                "file", directory.resolve("also-in-service").toString())),
+                        directory.resolve("no-scripts"),
+                        plugins,
+                        directory.resolve("secrets"),
+                        List.of(),
+                        Optional.empty(),
+                        Python.AUTO),
+                Promises.all()));
+    }
+
+    @Test
+    void lintFindsNothing() throws Exception {
+        for (var template : List.of(KitTemplate.JS, KitTemplate.PYTHON, KitTemplate.EXECUTABLE)) {
+            template.write(new Names("in-" + template.name().toLowerCase(Locale.ROOT), "", "", REPOSITORY), directory);
+        }
+
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"));
+
+        assertThat(ready.refused()).isEmpty();
+        assertThat(ready.kits())
+                .hasSize(3)
+                .allSatisfy(kit -> assertThat(
+                                Lint.of(ready, Path.of(kit.source())).orElseThrow())
+                        .isEmpty());
+    }
+
+    @Test
+    void aProjectInJavaFindsPluginApiInTheInstallation() throws Exception {
+        KitTemplate.JAVA.write(NAMES, directory);
+
+        assertThat(directory.resolve("my-service/pom.xml"))
+                .content()
+                .contains("<ark.repository>file:///opt/ark%20&amp;%20more/maven</ark.repository>")
+                .doesNotContain("@");
+    }
+
+    @Test
+    void theVersionOfPluginApiIsThatOfTheInstallation() throws Exception {
+        var repository = new ApiRepository(directory);
+        assertThat(repository.version()).isEmpty();
+        Files.createDirectories(directory.resolve("io/genericark/plugin-api/1.2.3"));
+        assertThat(repository.version()).contains("1.2.3");
+    }
+
+    @Test
+    void nothingIsOverwritten() throws Exception {
+        KitTemplate.JS.write(NAMES, directory);
+        var before = Files.readString(directory.resolve("my-service.js"));
+
+        for (var template : KitTemplate.values()) {
+            assertThatThrownBy(() -> template.write(NAMES, directory)).isInstanceOf(FileAlreadyExistsException.class);
+        }
+        assertThat(directory.resolve("my-service.js")).hasContent(before);
+        assertThat(directory).isDirectoryNotContaining("glob:**my-service");
+    }
+
+    @Test
+    void aNameThatNoLanguageTakesIsRefused() {
+        assertThatThrownBy(() -> new Names("9 lives", "", "", REPOSITORY))
+                .hasMessageContaining("letters, digits or '-'");
+        assertThatThrownBy(() -> new Names("../up", "", "", REPOSITORY)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private void assertKeepsEveryPromise() throws Exception {
+        assertKept(test(inPython(Python.AUTO), Promises.all()));
+    }
+
+    private Subject inPython(Python python) {
+        Path none = directory.resolve("none");
+        return new Subject(
+                "my-service",
+                "",
+                new TreeMap<>(),
+                new TreeMap<>(),
+                directory,
+                none,
+                none,
+                List.of(),
+                Optional.empty(),
+                python);
+    }
+
+    private List<Result> test(Subject subject, List<Promise> promises) throws Exception {
+        return Conformance.run(subject, promises, Files.createDirectories(directory.resolve(".work")), result -> {});
+    }
+
+    /** Only what these kits have not got is left out. */
+    private static void assertKept(List<Result> results) {
+        assertThat(results).noneMatch(result -> result.verdict() == Verdict.FAIL);
+        assertThat(results)
+                .filteredOn(result -> result.verdict() == Verdict.SKIP)
+                .extracting(Result::name)
+                .isSubsetOf("dry-run", "secrets", "frozen", "timeout", "hindered");
+    }
+}

@@ -1,0 +1,55 @@
+package io.genericark.authoring;
+
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.RefusedFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds a kit by its name among those that a kit-host has loaded. Pure. */
+public final class KitChoice {
+
+    private static final Pattern ENDING = Pattern.compile("\\.(js|mjs|py|jar|zip)$");
+
+    private KitChoice() {}
+
+    /** The name without a file extension. */
+    public static String bare(String name) {
+        return ENDING.matcher(name).replaceFirst("");
+    }
+
+    /** The kit with this name, or from the file with this name. */
+    public static Optional<KitInfo> find(FromHost.Ready ready, String name) {
+        return ready.kits().stream()
+                .filter(kit -> kit.descriptor().name().equals(bare(name))
+                        || fileName(kit.source()).equals(name))
+                .findFirst();
+    }
+
+    /** Why there is no kit with this name, and which kits exist. */
+    public static String whyNot(FromHost.Ready ready, String name, Path scripts, Path plugins) {
+        Optional<RefusedFile> refused = refused(ready, name);
+        return refused.isPresent()
+                ? refused.get().file() + " cannot be used: " + refused.get().reason()
+                : "there is no kit " + name + " in " + scripts + " or " + plugins + "; " + known(ready);
+    }
+
+    /** The file with this name that looks like a kit but was refused. */
+    public static Optional<RefusedFile> refused(FromHost.Ready ready, String name) {
+        return ready.refused().stream()
+                .filter(refused -> bare(fileName(refused.file())).equals(bare(name)))
+                .findFirst();
+    }
+
+    private static String known(FromHost.Ready ready) {
+        List<String> names =
+                ready.kits().stream().map(kit -> kit.descriptor().name()).toList();
+        return names.isEmpty() ? "no kits are installed" : "available kits: " + String.join(", ", names);
+    }
+
+    private static String fileName(String file) {
+        return String.valueOf(Path.of(file).getFileName());
+    }
+}

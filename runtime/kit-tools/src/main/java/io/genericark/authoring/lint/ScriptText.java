@@ -1,0 +1,106 @@
+package io.genericark.authoring.lint;
+
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.MissingGlobals;
+import io.genericark.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Checks the lines of a script in any language. */
+final class ScriptText {
+
+    /** Released kits may have helpers with names like these, such as {@code fence.sh}, and must still pass. */
+    private static final Set<KitAction> UNCHECKED =
+            Set.of(KitAction.STANDBY_CHECK, KitAction.FENCE, KitAction.FENCE_CHECK);
+
+    /** The names of the actions whose spelling is checked. */
+    static final List<String> FUNCTIONS = KitAction.FUNCTIONS.stream()
+            .filter(action -> !UNCHECKED.contains(action))
+            .map(KitAction::word)
+            .toList();
+
+    private static final Pattern FUNCTION =
+            Pattern.compile("^\\s*(?:export\\s+)?(?:async\\s+)?(?:function|def)\\s+(\\w+)\\s*\\(");
+    private static final Pattern COMMENT = Pattern.compile("^\\s*(#|//|\\*|/\\*)");
+
+    /** Writing to a fixed name below /tmp; {@code mktemp} and names with a random part are fine. */
+    private static final Pattern WRITES_TO_TMP =
+            Pattern.compile("(?:>\\s*[\"']?|(?:writeFile|write_file)\\(\\s*[`\"'])(/tmp/[^\\s\"'`,;)]+)");
+
+    private ScriptText() {}
+
+    static List<LintFinding> findings(Path file) {
+        List<String> lines;
+        try {
+            lines = TextFile.read(file).lines().toList();
+        } catch (IOException notText) {
+            return List.of();
+        }
+        List<LintFinding> findings = new ArrayList<>();
+        boolean python = file.toString().endsWith(".py");
+        boolean javaScript = file.toString().matches(".*\\.m?js");
+        for (int i = 0; i < lines.size(); i++) {
+            if (!COMMENT.matcher(lines.get(i)).find()) {
+                findings.addAll(line(file, i + 1, lines.get(i), python));
+                if (javaScript) {
+                    findings.addAll(missing(file, i + 1, lines));
+                }
+            }
+        }
+        return findings;
+    }
+
+    private static List<LintFinding> line(Path file, int number, String line, boolean python) {
+        List<LintFinding> findings = new ArrayList<>();
+        var writes = WRITES_TO_TMP.matcher(line);
+        if (writes.find()) {
+            findings.add(LintFinding.warning(
+                    file.toString(),
+                    number,
+                    "writes to " + writes.group(1) + ": any user of this machine can place a link there",
+                    "use a directory that only the kit can write to, set by a parameter"));
+        }
+        var function = FUNCTION.matcher(line);
+        if (function.find()) {
+            String name = String.valueOf(function.group(1));
+            FUNCTIONS.stream()
+                    .filter(known -> plain(known).equals(plain(name)) && !accepted(known, name, python))
+                    .forEach(known -> findings.add(LintFinding.error(
+                            file.toString(),
+                            number,
+                            "function " + name + " is never called",
+                            "rename it to " + known)));
+        }
+        return findings;
+    }
+
+    /** Uses of a name that neither JavaScript kits nor the file have. */
+    private static List<LintFinding> missing(Path file, int number, List<String> lines) {
+        return MissingGlobals.in(lines.get(number - 1)).stream()
+                .filter(use -> lines.stream().noneMatch(line -> declares(line, use.name())))
+                .map(use -> LintFinding.warning(
+                        file.toString(), number, "JavaScript kits have no " + use.name(), "use " + use.instead()))
+                .toList();
+    }
+
+    private static boolean declares(String line, String name) {
+        return Pattern.compile("\\b((function|class|const|let|var)\\s+|import\\b.*\\b)" + name + "\\b")
+                .matcher(line)
+                .find();
+    }
+
+    /** Python may also write {@code quick_check}. */
+    private static boolean accepted(String known, String name, boolean python) {
+        return known.equals(name)
+                || (python && name.equals(known.replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT)));
+    }
+
+    private static String plain(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("_", "");
+    }
+}

@@ -1,0 +1,18 @@
+package io.genericark.consensus;
+
+import io.genericark.store.voter.PeerId;
+
+/** Receives changes of the group; called on threads of the adapter, must return at once. */
+public interface ConsensusListener {
+    /**
+     * A leader was elected or heard of for the first time, possibly this peer. The loss of a leader is not reported.
+     */
+    void leaderChanged(PeerId leader);
+
+    /**
+     * This peer has stopped and will not restart by itself; called once, never after {@code close}. The node releases everything and exits.
+     *
+     * @param reason what happened, why, and what to do next
+     */
+    void failed(String reason);
+}

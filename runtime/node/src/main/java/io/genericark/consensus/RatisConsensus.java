@@ -1,0 +1,427 @@
+package io.genericark.consensus;
+
+import io.genericark.consensus.ConsensusView.Progress;
+import io.genericark.consensus.LeaderAccess.Attempt;
+import io.genericark.store.voter.PeerId;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.ExitUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One peer of the group that agrees on the order of commands and applies them to a {@link ReplicatedMachine}.
+ *
+ * <p>Thread-safe; only {@link #start} and {@link #close} block. Futures complete on threads of the adapter, where callbacks must not block
+ * either. Not restartable: after {@code close} or a failure, start a new one.
+ */
+public final class RatisConsensus implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RatisConsensus.class);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration HANG_UP_LIMIT = Duration.ofSeconds(2);
+
+    private final ConsensusSettings settings;
+    private final DirectoryLock lock;
+    private final Termination ending;
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final LeaderAccess access;
+    private final VoterSet voters;
+    private final PassiveVoters passive;
+    private final PeerQuestions questions;
+    private final InboundConnections inbound;
+    private final OutboundConnections outbound;
+    private final Set<PendingSubmit> open = ConcurrentHashMap.newKeySet();
+    /** Ratis waits without limit for entries that it has committed but cannot apply. */
+    private final Thread stopper =
+            Thread.ofPlatform().daemon().name("ark-consensus-stop").unstarted(this::closeServer);
+
+    private RatisConsensus(
+            ConsensusSettings settings,
+            DirectoryLock lock,
+            Termination ending,
+            RaftServer server,
+            RaftServer.Division division,
+            PassiveVoters passive,
+            InboundConnections inbound,
+            PeerQuestions questions) {
+        this.settings = settings;
+        this.questions = questions;
+        this.passive = passive;
+        this.lock = lock;
+        this.ending = ending;
+        this.server = server;
+        this.division = division;
+        this.inbound = inbound;
+        this.access = new LeaderAccess(server, division, settings);
+        this.voters = new VoterSet(server, division, settings);
+        this.outbound = new OutboundConnections(server, division, access, settings);
+        ending.whenEnded(this::stopAfterFailure);
+    }
+
+    /**
+     * Checks the peer's files, installs the newest snapshot in the machine and joins the group; does not wait for a
+     * leader.
+     *
+     * @throws CorruptStateException when the files cannot be trusted; the message says which ones, why, and what to do
+     *     next
+     * @throws IOException when the directory or the address is in use or cannot be used
+     */
+    public static RatisConsensus start(
+            ConsensusSettings settings, ReplicatedMachine machine, ConsensusListener listener) throws IOException {
+        RatisLogging.quiet();
+        // Ratis would call System.exit when the address is taken
+        ExitUtils.disableSystemExit();
+        Files.createDirectories(settings.directory());
+        DirectoryLock lock = DirectoryLock.take(settings.directory());
+        try {
+            StorageCheck.run(settings);
+            return start(settings, machine, new Termination(settings, listener), lock);
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static RatisConsensus start(
+            ConsensusSettings settings, ReplicatedMachine machine, Termination ending, DirectoryLock lock)
+            throws IOException {
+        // not its own address: in a test, other peers of the same process may reach it elsewhere
+        settings.peers().stream()
+                .filter(peer -> !peer.id().equals(settings.self()))
+                .forEach(peer -> PeerAddresses.put(
+                        settings.group(),
+                        peer.id(),
+                        List.of(InetSocketAddress.createUnresolved(peer.host(), peer.port()))));
+        RaftGroup group = RatisTuning.firstGroup(settings);
+        InboundConnections inbound = new InboundConnections(settings.keys(), settings.alsoAt());
+        PassiveVoters passive = new PassiveVoters();
+        settings.passiveVoter().ifPresent(passive::add);
+        PeerQuestions questions = new PeerQuestions();
+        RaftServer server = RaftServer.newBuilder()
+                .setServerId(RatisTuning.raftId(settings.self()))
+                .setGroup(group)
+                .setStateMachine(new MachineAdapter(machine, ending, questions))
+                .setProperties(RatisTuning.properties(settings))
+                .setParameters(parameters(settings, passive, inbound))
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .build();
+        try {
+            server.getServerRpc().addRaftPeers(RatisTuning.peers(settings));
+            server.start();
+            return new RatisConsensus(
+                    settings,
+                    lock,
+                    ending,
+                    server,
+                    server.getDivision(group.getGroupId()),
+                    passive,
+                    inbound,
+                    questions);
+        } catch (IOException | RuntimeException e) {
+            ending.closing();
+            server.close();
+            throw new IOException(
+                    "Consensus could not start at " + RatisTuning.address(settings) + " with the state in "
+                            + settings.directory() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static Parameters parameters(
+            ConsensusSettings settings, PassiveVoters passive, InboundConnections inbound) {
+        Parameters parameters = RatisTls.parameters(settings.keys(), inbound);
+        PassiveRpcType.use(parameters, passive);
+        return parameters;
+    }
+
+    /**
+     * Sends the command to the leader, here or on another peer, and returns the answer of
+     * {@link ReplicatedMachine#apply}.
+     *
+     * <p>Retries, also after a change of leader, until there is an answer or the time is over. <b>A submission that timed out may still be
+     * applied later</b>, unless the exception is {@link SubmitException.NoQuorum}. A submission is applied at most once as long as a peer
+     * remembers it, which ends with a restart, an installed snapshot or after a minute. So a command must be conditional: it must carry
+     * what it expects of the state (a version, an incarnation), so that a late or second application changes nothing. Concurrent
+     * submissions may be applied in either order.
+     *
+     * @return completes exceptionally with a {@link SubmitException}
+     */
+    public CompletableFuture<byte[]> submit(byte[] command, Duration giveUpAfter) {
+        if (command.length > RatisTuning.MAX_COMMAND_BYTES) {
+            return CompletableFuture.failedFuture(new SubmitException.TooLong(
+                    "it has " + command.length + " bytes; the limit is " + RatisTuning.MAX_COMMAND_BYTES));
+        }
+        long call = access.nextCall();
+        return new PendingSubmit(() -> access.write(call, command)).begin(giveUpAfter);
+    }
+
+    /** From now on, this answers what other peers {@link #ask}. Called on threads of its own, where it may block. */
+    public void answerWith(UnaryOperator<byte[]> answers) {
+        questions.answerWith(answers);
+    }
+
+    /**
+     * Asks another peer, which answers by itself: no leader and no majority are needed. An earlier version answers with a number. Blocks, but
+     * for no longer than a message between peers may take.
+     *
+     * @throws IOException when it has not answered; the message says why
+     */
+    public byte[] ask(PeerId peer, byte[] question) throws IOException {
+        return access.ask(RatisTuning.raftId(peer), question).toByteArray();
+    }
+
+    /** The group's voters, and how to change them; usable only while this peer leads. */
+    public VoterSet voters() {
+        return voters;
+    }
+
+    /** Whether a majority may need this peer. */
+    public boolean hasVote() {
+        return voters.hasVote();
+    }
+
+    /** From now on, this peer can use the voter when the log names it. Every peer must know it before {@link VoterSet#changePassive}. */
+    public void use(PassiveVoter voter) {
+        passive.add(voter);
+    }
+
+    /**
+     * From now on, connections to these peers use these addresses, the first one that answers. When the first address of a peer is another
+     * one than before, its connections are opened anew: those that lead over a dead network would wait for minutes.
+     */
+    public void addresses(Map<PeerId, List<InetSocketAddress>> peers) {
+        peers.forEach((peer, addresses) -> {
+            if (PeerAddresses.put(settings.group(), peer, addresses)) {
+                Thread.ofVirtual()
+                        .name("ark-consensus-renew")
+                        .start(() -> outbound.renew(peer, peer + " is reached at " + addresses.getFirst() + " now"));
+            }
+        });
+    }
+
+    /**
+     * Call this when the cluster keys have changed: closes connections that peers opened with a removed key, and starts to reopen this
+     * node's own connections.
+     */
+    public void keysChanged() {
+        inbound.closeUntrusted();
+        Thread.ofVirtual().name("ark-consensus-renew").start(outbound::renew);
+    }
+
+    /**
+     * Saves what this peer has applied. After a restart it begins with that, before there is a leader. Blocks.
+     *
+     * @throws IOException when it could not be saved in time
+     */
+    public void takeSnapshot() throws IOException {
+        RaftClientReply reply = server.snapshotManagement(SnapshotManagementRequest.newCreate(
+                ClientId.randomId(),
+                division.getId(),
+                division.getGroup().getGroupId(),
+                CallId.getAndIncrement(),
+                STOP_LIMIT.toMillis(),
+                1));
+        if (!reply.isSuccess()) {
+            throw new IOException("no snapshot was taken", reply.getException());
+        }
+    }
+
+    /**
+     * Makes another peer the leader, if this one leads. Blocks for one election timeout at most; the log takes no commands meanwhile.
+     *
+     * @throws IOException when that peer has not become the leader
+     */
+    public void transferLeadership(PeerId to) throws IOException {
+        RaftClientReply reply = server.transferLeadership(new TransferLeadershipRequest(
+                ClientId.randomId(),
+                division.getId(),
+                division.getGroup().getGroupId(),
+                CallId.getAndIncrement(),
+                RatisTuning.raftId(to),
+                settings.electionTimeoutMax().toMillis()));
+        if (!reply.isSuccess()) {
+            throw new IOException(to + " has not become the leader: " + reply.getException(), reply.getException());
+        }
+    }
+
+    /** This peer's current view. */
+    public ConsensusView view() {
+        DivisionInfo info = division.getInfo();
+        List<Progress> progress = division.getCommitInfos().stream()
+                .map(commit ->
+                        new Progress(new PeerId(commit.getServer().getId().toStringUtf8()), commit.getCommitIndex()))
+                .toList();
+        return new ConsensusView(
+                role(info),
+                access.leader().map(RaftPeerId::toString).map(PeerId::new),
+                info.getCurrentTerm(),
+                info.getLastAppliedIndex(),
+                division.getRaftLog().getLastCommittedIndex(),
+                progress);
+    }
+
+    /** For tests that play another peer. */
+    RaftServer.Division division() {
+        return division;
+    }
+
+    private RaftRole role(DivisionInfo info) {
+        if (ending.hasEnded() || !info.isAlive()) {
+            return RaftRole.STOPPED;
+        }
+        if (info.isLeader()) {
+            return RaftRole.LEADER;
+        }
+        return info.isCandidate() ? RaftRole.CANDIDATE : RaftRole.FOLLOWER;
+    }
+
+    /** Stops this peer; open requests end with {@link SubmitException.Stopped}. Repeatable, takes 10 s at most. */
+    @Override
+    public void close() throws IOException {
+        ending.closing();
+        stopOpen();
+        beginStop();
+        try (lock;
+                access) {
+            if (!stopper.join(STOP_LIMIT)) {
+                LOG.warn("Consensus on {} did not stop within {}; continuing without it", settings.self(), STOP_LIMIT);
+                hangUp();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Otherwise peers would keep their connections to a server that no longer answers, and never reach the next one in
+     * this process.
+     */
+    private void hangUp() throws InterruptedException {
+        Thread rpc = Thread.ofPlatform().daemon().name("ark-consensus-hang-up").start(() -> {
+            try {
+                server.getServerRpc().close();
+            } catch (IOException e) {
+                LOG.warn("The connections of consensus on {} could not be closed", settings.self(), e);
+            }
+        });
+        if (!rpc.join(HANG_UP_LIMIT)) {
+            LOG.warn("Peers still have connections to the stopped consensus on {}", settings.self());
+        }
+    }
+
+    /**
+     * Otherwise a leader that cannot write its log would keep sending heartbeats, and the others could not replace it.
+     */
+    private void stopAfterFailure() {
+        stopOpen();
+        beginStop();
+    }
+
+    private synchronized void beginStop() {
+        if (stopper.getState() == Thread.State.NEW) {
+            stopper.start();
+        }
+    }
+
+    private void closeServer() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            LOG.warn("Consensus on {} could not be closed properly", settings.self(), e);
+        }
+    }
+
+    private void stopOpen() {
+        open.forEach(PendingSubmit::stop);
+    }
+
+    /** One request until its answer or its deadline, on a virtual thread of its own. */
+    private final class PendingSubmit {
+        private final Supplier<Attempt> attempt;
+        private final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        private volatile boolean perhapsTaken;
+        private volatile boolean underWay;
+        private volatile String trouble = "no answer yet";
+
+        PendingSubmit(Supplier<Attempt> attempt) {
+            this.attempt = attempt;
+        }
+
+        CompletableFuture<byte[]> begin(Duration giveUpAfter) {
+            open.add(this);
+            if (ending.hasEnded()) {
+                stop();
+            }
+            CompletableFuture.delayedExecutor(giveUpAfter.toNanos(), TimeUnit.NANOSECONDS)
+                    .execute(() -> answer.completeExceptionally(gaveUp(giveUpAfter)));
+            Thread.ofVirtual().name("ark-consensus-submit").start(this::retry);
+            return answer;
+        }
+
+        private void retry() {
+            try {
+                while (!answer.isDone()) {
+                    if (!attemptOnce()) {
+                        Thread.sleep(settings.retryEvery());
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                stop();
+            } finally {
+                open.remove(this);
+            }
+        }
+
+        void stop() {
+            answer.completeExceptionally(new SubmitException.Stopped(ending.words()));
+        }
+
+        private boolean attemptOnce() {
+            underWay = true;
+            Attempt outcome = attempt.get();
+            switch (outcome) {
+                case Attempt.Answered answered ->
+                    answer.complete(answered.answer().toByteArray());
+                case Attempt.NotTaken notTaken -> trouble = notTaken.why();
+                case Attempt.Unknown unknown -> {
+                    perhapsTaken = true;
+                    trouble = unknown.why();
+                }
+            }
+            underWay = false;
+            return answer.isDone();
+        }
+
+        private SubmitException gaveUp(Duration after) {
+            int voters = Math.max(1, division.getRaftConf().getCurrentPeers().size());
+            String text = "gave up after " + after.toMillis() + " ms: " + trouble + " (" + (voters / 2 + 1) + " of "
+                    + voters + " voters must reach each other)";
+            return perhapsTaken || underWay
+                    ? new SubmitException.Indeterminate(text + "; the command may still be applied")
+                    : new SubmitException.NoQuorum(text + "; the command was not applied");
+        }
+    }
+}

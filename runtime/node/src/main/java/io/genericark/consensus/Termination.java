@@ -1,0 +1,82 @@
+package io.genericark.consensus;
+
+import io.genericark.store.voter.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
+
+/** The end of a peer: by close, silently, or by a failure, of which only the first report is passed on. */
+final class Termination implements MachineAdapter.Events {
+    private static final String CLOSED = "this peer was closed";
+
+    private final ConsensusSettings settings;
+    private final ConsensusListener listener;
+    private final AtomicReference<@Nullable String> reason = new AtomicReference<>();
+    private volatile Runnable whenEnded = () -> {};
+
+    Termination(ConsensusSettings settings, ConsensusListener listener) {
+        this.settings = settings;
+        this.listener = listener;
+    }
+
+    void whenEnded(Runnable action) {
+        whenEnded = action;
+        if (hasEnded()) {
+            action.run();
+        }
+    }
+
+    /** From here on, Ratis' shutdown is expected and not reported. */
+    void closing() {
+        reason.compareAndSet(null, CLOSED);
+    }
+
+    boolean hasEnded() {
+        return reason.get() != null;
+    }
+
+    /** Why this peer has stopped. */
+    String words() {
+        String words = reason.get();
+        return words == null ? CLOSED : words;
+    }
+
+    @Override
+    public void leaderChanged(RaftPeerId leader) {
+        PeerId peer = new PeerId(leader.toString());
+        if (!hasEnded() && settings.isNode(peer)) {
+            listener.leaderChanged(peer);
+        }
+    }
+
+    @Override
+    public void ended(String what, @Nullable Throwable cause) {
+        String words = "Consensus on " + settings.self() + " has stopped: " + what + because(cause)
+                + ". State directory: " + settings.directory() + space()
+                + ". Next: fix the cause, then start the node again; it catches up with the others automatically.";
+        if (reason.compareAndSet(null, words)) {
+            whenEnded.run();
+            listener.failed(words);
+        }
+    }
+
+    private static String because(@Nullable Throwable cause) {
+        StringBuilder words = new StringBuilder();
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            words.append(": ")
+                    .append(each.getMessage() == null ? each.getClass().getSimpleName() : each.getMessage());
+        }
+        return words.toString();
+    }
+
+    private String space() {
+        try {
+            long free = Files.getFileStore(settings.directory()).getUsableSpace();
+            return " (" + free / 1024 + " KB free)";
+        } catch (IOException e) {
+            return " (cannot be read: " + e.getMessage() + ")";
+        }
+    }
+}

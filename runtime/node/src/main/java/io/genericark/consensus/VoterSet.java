@@ -1,0 +1,112 @@
+package io.genericark.consensus;
+
+import io.genericark.store.voter.PeerId;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Which nodes vote in the group, and which {@link PassiveVoter}. Thread-safe.
+ *
+ * <p>A peer that has lost its files returns in two steps: the leader removes it, and adds it again once it waits as
+ * {@link ConsensusSettings.Entry#ADDED}. In between it has no vote, so that its lost votes do not matter.
+ */
+public final class VoterSet {
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final ConsensusSettings settings;
+    private final ClientId client = ClientId.randomId();
+    private final AtomicLong calls = new AtomicLong();
+
+    VoterSet(RaftServer server, RaftServer.Division division, ConsensusSettings settings) {
+        this.server = server;
+        this.division = division;
+        this.settings = settings;
+    }
+
+    /** The nodes that the log names as voters, committed; empty unless this peer leads and no change is under way. */
+    public Optional<Set<PeerId>> committed() {
+        return all().map(voters -> matching(voters, settings::isNode));
+    }
+
+    /** The same for passive voters. */
+    public Optional<Set<PeerId>> committedPassive() {
+        return all().map(voters -> matching(voters, PassiveVoter::isNamed));
+    }
+
+    private static Set<PeerId> matching(Set<PeerId> voters, Predicate<PeerId> kind) {
+        return voters.stream().filter(kind).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Optional<Set<PeerId>> all() {
+        RaftConfiguration now = division.getRaftConf();
+        boolean settled = division.getInfo().isLeader()
+                && division.getInfo().isLeaderReady()
+                && now.getPreviousPeers().isEmpty()
+                && division.getRaftLog().getLastCommittedIndex() >= now.getLogEntryIndex();
+        return settled ? Optional.of(names(now.getCurrentPeers())) : Optional.empty();
+    }
+
+    /**
+     * Whether a majority may need this peer. One that is removed never learns that the change is committed: it is enough that it has saved the
+     * change. A leader that is removed ends when it is committed.
+     */
+    boolean hasVote() {
+        RaftConfiguration now = division.getRaftConf();
+        boolean leaves = !names(now.getCurrentPeers()).contains(settings.self())
+                && division.getRaftLog().getFlushIndex() >= now.getLogEntryIndex();
+        return division.getInfo().isAlive() && (division.getInfo().isLeader() || !leaves);
+    }
+
+    /**
+     * Makes these peers the voters, and leaves passive ones as they are. Blocks until the change is committed; a peer that is new among them is brought up to
+     * date first.
+     *
+     * @throws IOException when the change failed or its result is unknown; check {@link #committed} again
+     */
+    public void change(Set<PeerId> voters) throws IOException {
+        change(Stream.concat(
+                voters.stream().map(peer -> RatisTuning.peer(settings, peer)),
+                present().filter(peer -> !settings.isNode(id(peer)))));
+    }
+
+    /** The same for the passive voters. */
+    public void changePassive(Set<PeerId> voters) throws IOException {
+        change(Stream.concat(
+                present().filter(peer -> settings.isNode(id(peer))),
+                voters.stream().map(RatisTuning::passivePeer)));
+    }
+
+    private void change(Stream<RaftPeer> voters) throws IOException {
+        var all = voters.toList();
+        RaftClientReply reply = server.setConfiguration(new SetConfigurationRequest(
+                client, division.getId(), division.getGroup().getGroupId(), calls.incrementAndGet(), all));
+        if (!reply.isSuccess()) {
+            throw new IOException("the voters could not be changed to " + names(all), reply.getException());
+        }
+    }
+
+    private Stream<RaftPeer> present() {
+        return division.getRaftConf().getCurrentPeers().stream();
+    }
+
+    private static Set<PeerId> names(Collection<RaftPeer> peers) {
+        return peers.stream().map(VoterSet::id).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static PeerId id(RaftPeer peer) {
+        return new PeerId(peer.getId().toString());
+    }
+}

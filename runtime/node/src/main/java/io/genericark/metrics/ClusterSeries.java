@@ -1,0 +1,102 @@
+package io.genericark.metrics;
+
+import io.genericark.core.Tag;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import java.util.List;
+import java.util.Locale;
+
+/** What the cluster has agreed on, from the replicated state alone: the same on every node. */
+final class ClusterSeries {
+    private static final String SUSPECTED = "suspected";
+    private static final List<String> NODE_STATES =
+            List.of("online", "standby", "maintenance", SUSPECTED, "leaving", "stopped", "lost", "absent");
+
+    private final ClusterState state;
+    private final Series series;
+
+    ClusterSeries(ClusterState state, Series series) {
+        this.state = state;
+        this.series = series;
+    }
+
+    void add() {
+        state.nodes().forEach((id, node) -> series.addChoice(Metric.NODE_STATE, word(node), NODE_STATES, id));
+        Hierarchies.all(state).forEach(this::add);
+        state.resources()
+                .forEach((tag, resource) -> resource.priorities()
+                        .keySet()
+                        .forEach(node -> NodeSeries.addProblems(
+                                series,
+                                Metric.RESTORE_PROBLEMS,
+                                state.preflights().of(tag, node),
+                                tag,
+                                node)));
+        series.add(Metric.PLACEMENTS, state.epoch());
+        series.add(Metric.FORMAT_LEVEL, state.formatLevel());
+    }
+
+    /** As in {@code ark status}. */
+    private static String word(ClusterNode node) {
+        return switch (node.presence()) {
+            case ABSENT -> "absent";
+            case LEFT -> "stopped";
+            case LOST -> "lost";
+            case LEAVING -> "leaving";
+            case JOINED -> node.suspectedBy().isEmpty() ? word(node.mode()) : SUSPECTED;
+        };
+    }
+
+    private static String word(NodeMode mode) {
+        return mode.name().toLowerCase(Locale.ROOT);
+    }
+
+    private void add(Hierarchy hierarchy) {
+        var name = hierarchy.name();
+        var placement = state.placements().getOrDefault(hierarchy.key(), Placement.NONE);
+        series.addFlag(Metric.WANTED, state.anyWanted(hierarchy), name);
+        series.addFlag(Metric.IN_SERVICE, isInService(hierarchy, placement), name);
+        series.addFlag(Metric.UNPROTECTED, placement.phase() == Phase.UNPROTECTED, name);
+        series.add(Metric.FAILED_NODES, placement.failedOn().size(), name);
+        for (var node : state.nodes().keySet()) {
+            series.addFlag(Metric.OWNER, node.equals(placement.owner()), name, node);
+        }
+        for (var tag : hierarchy.members()) {
+            series.addChoice(
+                    Metric.RESOURCE_STATE, stateOf(tag, placement), List.of(ResourceState.values()), name, tag);
+            var resource = state.resources().get(tag);
+            series.addFlag(Metric.MONITORED, resource == null || resource.monitoring() == Monitoring.ON, name, tag);
+        }
+    }
+
+    private boolean isInService(Hierarchy hierarchy, Placement placement) {
+        return placement.owner() != null
+                && hierarchy.members().stream()
+                        .filter(this::isWanted)
+                        .allMatch(tag -> stateOf(tag, placement).inService());
+    }
+
+    private boolean isWanted(Tag tag) {
+        var resource = state.resources().get(tag);
+        return resource != null && resource.wanted();
+    }
+
+    /** On the node that has it; without one, OSF if it has failed on any node. */
+    private ResourceState stateOf(Tag tag, Placement placement) {
+        var owner = placement.owner();
+        if (owner != null) {
+            return state.statusOf(tag, owner).state();
+        }
+        return state.nodes().keySet().stream()
+                        .anyMatch(node -> state.statusOf(tag, node).state() == ResourceState.OSF)
+                ? ResourceState.OSF
+                : ResourceState.OSU;
+    }
+}

@@ -1,0 +1,142 @@
+package io.genericark.node;
+
+import io.genericark.config.ConfigFile;
+import io.genericark.config.ConfigRefusedException;
+import io.genericark.core.state.NodeRole;
+import io.genericark.node.common.NodeExit;
+import io.genericark.node.common.NodeLog;
+import io.genericark.node.common.RoundTimer;
+import io.genericark.process.Boottime;
+import io.genericark.process.JavaOptions;
+import io.genericark.process.NodePriority;
+import io.genericark.process.ResidentMemory;
+import io.genericark.systemd.OwnUnit;
+import io.genericark.systemd.ServiceManager;
+import io.genericark.systemd.Systemctl;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ark agent}: runs one node until it is stopped or cannot continue. */
+@Command(
+        name = "agent",
+        mixinStandardHelpOptions = true,
+        description = "Runs this machine's node. SIGTERM stops it cleanly: its resources move to other nodes first. In"
+                + " maintenance they keep running here.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {"0:stopped cleanly", "1:could not start, or could not continue", "2:wrong usage"})
+public final class AgentMain implements Callable<Integer> {
+    private static final Duration UNIT_CHECKED_EVERY = Duration.ofMinutes(1);
+
+    private final ServiceManager manager;
+
+    @Option(
+            names = "--config",
+            required = true,
+            paramLabel = "FILE",
+            description = "Configuration in HOCON; every key is explained in reference.conf.")
+    private Path file = Path.of("ark.conf");
+
+    private AgentMain(ServiceManager manager) {
+        this.manager = manager;
+    }
+
+    /** The grammar of {@code ark agent}. */
+    public static CommandLine commandLine() {
+        return new CommandLine(new AgentMain(ServiceManager.ofThisProcess()));
+    }
+
+    /** Runs the node; the process ends with it. */
+    public static void main(String[] args) {
+        var own =
+                args.length > 0 && args[0].equals("agent") ? java.util.Arrays.copyOfRange(args, 1, args.length) : args;
+        var exit = commandLine()
+                .setExecutionExceptionHandler((e, line, parsed) -> {
+                    System.err.println("ark agent: " + e.getMessage());
+                    return 1;
+                })
+                .execute(own);
+        NodeLog.flush();
+        Runtime.getRuntime().halt(exit);
+    }
+
+    @Override
+    public Integer call() throws IOException, ConfigRefusedException, InterruptedException {
+        var loaded = ConfigFile.load(file);
+        NodeLog.configure(loaded.config());
+        var log = LoggerFactory.getLogger(AgentMain.class);
+        if (!JavaOptions.given().isEmpty()) {
+            log.info(
+                    "{} applies to the services that kits start, not to the processes of this node; their"
+                            + " options are ark.kit-host.jvm-args and ARK_JVM_ARGS",
+                    String.join(", ", JavaOptions.given()));
+        }
+        loaded.warnings().forEach(w -> System.err.println("ark agent: warning: " + w));
+        var settings = ConfiguredNode.settings(loaded.config());
+        var systemctl = new Systemctl(settings.systemctl());
+        var running = new AtomicReference<>(ArkNode.start(settings));
+        var stop = new GracefulStop(manager, systemctl);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop.stop(running.get()), "stop"));
+        raisePriority(log); // not earlier: the start keeps all cores busy, and services may be running
+        if (manager.isListening()) {
+            var notices = new ServiceNotices(
+                    manager,
+                    () -> running.get().snapshot(),
+                    () -> running.get().rebootTurn().waitsFor(),
+                    Boottime::nanos);
+            var _ = new RoundTimer("service manager", notices::round, ServiceNotices.INTERVAL);
+        }
+        if (settings.members().get(settings.self()) != NodeRole.WITNESS) { // which has no guard
+            if (!ResidentMemory.lock()) {
+                log.info("node and guard may not lock their memory, so they can stall when the machine runs out of it."
+                        + " Next: give ark the capability CAP_IPC_LOCK, or LimitMEMLOCK=infinity");
+            }
+            var unit = new OwnUnit(settings.runDir(), GracefulStop.HANDOVER);
+            Thread.ofVirtual().start(() -> checkUnit(unit, systemctl, running, log));
+        }
+        var ended = running.get().ended().join();
+        while (ended.kind() == NodeExit.Kind.STATE_DISCARDED) {
+            running.get().close();
+            running.set(ArkNode.start(settings));
+            ended = running.get().ended().join();
+        }
+        manager.status(ended.why());
+        System.err.println("ark agent: " + ended.why());
+        return ended.kind() == NodeExit.Kind.STOPPED ? 0 : 1;
+    }
+
+    private static void raisePriority(Logger log) {
+        try {
+            if (!NodePriority.raise()) {
+                log.info(
+                        "the node may not raise its CPU priority, so it can lose its lease when many actions run at once."
+                                + " Next: give ark the capability CAP_SYS_NICE, or LimitNICE=-15");
+            }
+        } catch (IOException e) {
+            log.info("the CPU priority of the node's session stays as it is: {}", e.getMessage());
+        }
+    }
+
+    /** Once, or until nothing is wrong with the unit any more. */
+    private static void checkUnit(OwnUnit unit, Systemctl systemctl, AtomicReference<ArkNode> node, Logger log) {
+        try {
+            var problems = unit.problems(systemctl);
+            problems.forEach(problem -> log.warn("{}", problem.sentence()));
+            while (!problems.isEmpty()) {
+                node.get().problems().report(OwnUnit.class.getName(), problems);
+                Thread.sleep(UNIT_CHECKED_EVERY);
+                problems = unit.problems(systemctl);
+                node.get().problems().report(OwnUnit.class.getName(), problems);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.genericark.node;
+
+import io.genericark.admin.AdminAccess;
+import io.genericark.config.ArkConfig;
+import io.genericark.core.NodeId;
+import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.state.NodeRole;
+import io.genericark.guard.LossAction;
+import io.genericark.heartbeat.CommunicationPath;
+import io.genericark.keys.ClusterKeys;
+import io.genericark.keys.KeyFile;
+import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.node.common.NodeSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A node's settings from its configuration file. Reads the cluster key. */
+public final class ConfiguredNode {
+    private ConfiguredNode() {}
+
+    public static NodeSettings settings(ArkConfig config) throws IOException {
+        var timing = config.timing();
+        return new NodeSettings(
+                config.cluster().name(),
+                config.node().name(),
+                members(config),
+                consensus(config),
+                config.store(),
+                config.tcpRemote(),
+                paths(config),
+                config.cluster().keyFile(),
+                ClusterKeys.of(KeyFile.read(config.cluster().keyFile())),
+                timing.protocol(),
+                Duration.ofMillis(timing.electionMinMillis()),
+                Duration.ofMillis(timing.electionMaxMillis()),
+                Duration.ofMillis(timing.longestCallMillis()),
+                Duration.ofMillis(timing.wantedCallMillis()),
+                lossAction(config.quorumLossAction()),
+                config.quorumLossAction() == ArkConfig.QuorumLossAction.OSU ? QuorumLoss.REMOVE : QuorumLoss.RELEASE,
+                config.node().stateDir(),
+                config.node().runDir(),
+                config.node().rebootCommand(),
+                new AdminAccess(
+                        config.node().adminSocket(),
+                        config.node().adminGroup(),
+                        config.node().readGroup()),
+                config.scriptsDir(),
+                new PluginDirectories(config.pluginsDir(), config.programPlugins()),
+                config.kits().secretsDir(),
+                config.kits().ocfRoot(),
+                config.kits().systemctl(),
+                kitHostOptions(config.kitHost()),
+                python(config.kits().python()),
+                config.preflightInterval(),
+                config.standbyInterval(),
+                config.rehearsalTime(),
+                config.guard().sysrqFile(),
+                config.guard().watchdog(),
+                config.guard().clockJumpMillis(),
+                config.guard().logFile(),
+                config.toString(),
+                config.alertsFile(),
+                config.metrics(),
+                config.log());
+    }
+
+    private static SortedMap<NodeId, NodeRole> members(ArkConfig config) {
+        var members = new TreeMap<NodeId, NodeRole>();
+        config.nodes().forEach(m -> members.put(m.name(), m.role()));
+        return members;
+    }
+
+    private static SortedMap<NodeId, InetSocketAddress> consensus(ArkConfig config) {
+        var addresses = new TreeMap<NodeId, InetSocketAddress>();
+        config.nodes()
+                .forEach(m -> addresses.put(
+                        m.name(),
+                        InetSocketAddress.createUnresolved(
+                                m.address().host(), m.address().port())));
+        return addresses;
+    }
+
+    private static List<CommunicationPath> paths(ArkConfig config) {
+        var all = new ArrayList<CommunicationPath>();
+        var own = config.self().paths();
+        for (var i = 0; i < own.size(); i++) {
+            Map<String, InetSocketAddress> peers = new HashMap<>();
+            for (var peer : config.peers()) {
+                peers.put(peer.name().value(), peer.paths().get(i));
+            }
+            all.add(new CommunicationPath(own.get(i), peers));
+        }
+        return all;
+    }
+
+    private static LossAction lossAction(ArkConfig.QuorumLossAction action) {
+        return switch (action) {
+            case KILL, OSU -> LossAction.KILL;
+            case REBOOT -> LossAction.REBOOT;
+        };
+    }
+
+    private static Python python(ArkConfig.Python python) {
+        return switch (python) {
+            case AUTO -> Python.AUTO;
+            case GRAALPY -> Python.GRAALPY;
+            case SYSTEM -> Python.SYSTEM;
+        };
+    }
+
+    private static List<String> kitHostOptions(ArkConfig.KitHost kitHost) {
+        var options = new ArrayList<String>();
+        options.add("-Xmx" + kitHost.maxHeapMebibytes() + "m");
+        options.addAll(kitHost.jvmArgs());
+        return options;
+    }
+}

@@ -1,0 +1,446 @@
+package io.genericark.node.admin;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminReply.Failure;
+import io.genericark.admin.AdminRequest;
+import io.genericark.admin.AdminService;
+import io.genericark.admin.NodeReport;
+import io.genericark.api.Ability;
+import io.genericark.api.ParameterSpec;
+import io.genericark.api.ParameterSpec.Bounds;
+import io.genericark.api.ParameterType;
+import io.genericark.consensus.SubmitException;
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.NodeId;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.CommandValidation;
+import io.genericark.core.history.OperationId;
+import io.genericark.core.kit.PushRules;
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.kit.PushedKit;
+import io.genericark.core.resource.Action;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.checks.DataRounds;
+import io.genericark.node.checks.PreflightRounds;
+import io.genericark.node.common.ConsensusLog;
+import io.genericark.node.common.ReplicatedState;
+import io.genericark.node.common.TimingInForce;
+import io.genericark.node.execution.KitAnswers;
+import io.genericark.node.execution.KitDiagnostics;
+import io.genericark.node.execution.KitHosts;
+import io.genericark.node.kits.PluginChanges;
+import io.genericark.node.kits.ScriptsDirectory;
+import io.genericark.node.membership.ClusterBootstrap;
+import io.genericark.node.membership.MemberCommands;
+import io.genericark.node.membership.UpgradeProgress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Answers administrators' requests. Blocks the connection's own thread, never the node's. */
+public final class NodeAdmin implements AdminService {
+    private static final Duration SEEN_HERE_WITHIN = Duration.ofSeconds(2);
+    private static final long LONGEST_WAIT_MILLIS = 60_000;
+    private static final long LONGEST_DESCRIPTION_SECONDS = 30;
+
+    private final NodeId self;
+    private final MemberCommands members;
+    private final UpgradeProgress upgrade;
+    private final ClusterBootstrap forming;
+    private final ReplicatedState keeper;
+    private final ConsensusLog log;
+    private final KitHosts kitHosts;
+    private final ScriptsDirectory scripts;
+    private final Supplier<NodeReport> report;
+    private final Supplier<AdminReply.Configured> configured;
+    private final PluginChanges plugins;
+    private final PreflightRounds preflights;
+    private final NodeHistory history;
+    private final PeerRequests peers;
+    private final NodeAudit audit;
+
+    public NodeAdmin(
+            NodeId self,
+            MemberCommands members,
+            UpgradeProgress upgrade,
+            ClusterBootstrap forming,
+            ReplicatedState keeper,
+            ConsensusLog log,
+            KitHosts kitHosts,
+            ScriptsDirectory scripts,
+            Supplier<NodeReport> report,
+            Supplier<AdminReply.Configured> configured,
+            PluginChanges plugins,
+            PreflightRounds preflights,
+            NodeHistory history,
+            PeerRequests peers,
+            NodeAudit audit) {
+        this.self = self;
+        this.members = members;
+        this.upgrade = upgrade;
+        this.forming = forming;
+        this.keeper = keeper;
+        this.log = log;
+        this.kitHosts = kitHosts;
+        this.scripts = scripts;
+        this.report = report;
+        this.configured = configured;
+        this.plugins = plugins;
+        this.preflights = preflights;
+        this.history = history;
+        this.peers = peers;
+        this.audit = audit;
+    }
+
+    @Override
+    public AdminReply answer(AdminRequest request, String by) {
+        var atMillis = System.currentTimeMillis();
+        var reply = reply(request, by);
+        audit.record(atMillis, request, by, reply);
+        return reply;
+    }
+
+    @Override
+    public void denied(AdminRequest request, String by) {
+        audit.denied(System.currentTimeMillis(), request, by);
+    }
+
+    private AdminReply reply(AdminRequest request, String by) {
+        return switch (request) {
+            case AdminRequest.Look look -> new AdminReply.Seen(keeper.state().withoutContents(), report.get());
+            case AdminRequest.Submit submit -> submit(submit, by);
+            case AdminRequest.PushKit push -> push(push, by);
+            case AdminRequest.KitFiles files -> kitFiles();
+            case AdminRequest.InstallKit install -> install(install, by);
+            case AdminRequest.Operations asked -> history.latest(asked);
+            case AdminRequest.OneOperation(OperationId id) -> history.one(id);
+            case AdminRequest.ToNode asked -> peers.ask(asked);
+            case AdminRequest.Kits kits -> kits();
+            case AdminRequest.OneKit(String name) -> kit(name);
+            case AdminRequest.Inspect inspect -> inspect(inspect);
+            case AdminRequest.Examine(AdminRequest.Scope scope) -> examine(scope);
+            case AdminRequest.Configuration configuration -> configured.get();
+            case AdminRequest.Plugins asked -> plugins.list();
+            case AdminRequest.ChangePlugin change -> plugins.change(change, by);
+            case AdminRequest.Fence(NodeId node) ->
+                new RequestedFencing(self, kitHosts)
+                        .shutDown(keeper.state(), report.get().quorum(), node);
+            case AdminRequest.FormCluster form -> form(by);
+            case AdminRequest.Status status -> failed(Failure.BAD_REQUEST, "the admin server renders the status");
+            case AdminRequest.Watch watch -> failed(Failure.BAD_REQUEST, "watch is a stream");
+        };
+    }
+
+    private AdminReply submit(AdminRequest.Submit submit, String by) {
+        if (submit.command() instanceof Command.PushKit) {
+            return failed(Failure.REFUSED, "kits are pushed from a node's own files. Next: ark kit push NAME");
+        }
+        var problem = CommandValidation.problem(submit.command());
+        if (problem.isPresent()) {
+            return failed(Failure.REFUSED, problem.get().text());
+        }
+        Optional<String> impossible = switch (submit.command()) {
+            case Command.SetTiming(Timing timing) -> TimingInForce.refusal(timing);
+            case Command.OutdateData outdate ->
+                DataRounds.refusal(keeper.state(), kitHosts.kits().kits(), outdate);
+            default -> Optional.empty();
+        };
+        if (impossible.isPresent()) {
+            return failed(Failure.REFUSED, impossible.get());
+        }
+        var command = submit.command() instanceof Command.ConfirmLost(NodeId node, long incarnation, String said)
+                ? new Command.ConfirmLost(node, incarnation, by)
+                : submit.command();
+        try {
+            return submit(upgrade.complete(members.complete(command)), submit.timeoutMillis(), by);
+        } catch (IllegalArgumentException e) {
+            // an address that cannot be used, or a node that is not ready
+            return failed(Failure.REFUSED, e.getMessage() + "");
+        }
+    }
+
+    /** Pushes a kit as it is on this node's disk now, if it is usable here. */
+    private AdminReply push(AdminRequest.PushKit push, String by) {
+        var read = kit(push.name()); // its files may just have been copied or changed
+        var ready = kitHosts.kits();
+        var found = ready.kits().stream()
+                .filter(k -> k.descriptor().name().equals(push.name()))
+                .findFirst();
+        if (found.isEmpty()) {
+            return read instanceof AdminReply.KitList list ? failed(Failure.NOT_FOUND, whyMissing(list)) : read;
+        }
+        var source = found.get().source();
+        var refused =
+                ready.refused().stream().filter(r -> r.file().equals(source)).findFirst();
+        if (refused.isPresent()) {
+            return failed(
+                    Failure.REFUSED,
+                    source + " is not usable; fix it first: " + refused.get().reason());
+        }
+        try {
+            var files = files(ready, Path.of(source), push.helpers());
+            var problem = PushRules.problem(push.name(), files);
+            return problem == null
+                    ? submit(new Command.PushKit(push.name(), self, push.to(), files), push.timeoutMillis(), by)
+                    : failed(Failure.REFUSED, problem.text());
+        } catch (IOException e) {
+            return failed(Failure.REFUSED, "kit " + push.name() + " cannot be pushed: " + e.getMessage());
+        }
+    }
+
+    private static String whyMissing(AdminReply.KitList list) {
+        return list.refused().stream()
+                .map(AdminReply.RefusedKit::reason)
+                .findFirst()
+                .orElse("the kit has just been deleted. Next: ark kit list");
+    }
+
+    /** The files of a kit, of what it may import, and of further helpers. */
+    private List<PushedFile> files(FromHost.Ready ready, Path source, List<String> more) throws IOException {
+        var helpers = new ArrayList<>(scripts.helpers(source, sources(ready)));
+        helpers.addAll(more);
+        return scripts.read(source, helpers);
+    }
+
+    private AdminReply kitFiles() {
+        var ready = kitHosts.kits();
+        var found = new ArrayList<AdminReply.KitWithFiles>();
+        var leftOut = new ArrayList<AdminReply.RefusedKit>();
+        for (var kit : ready.kits()) {
+            var source = Path.of(kit.source());
+            if (scripts.contains(source)) {
+                try {
+                    var files = files(ready, source, List.of());
+                    var problem = PushRules.problem(kit.descriptor().name(), files);
+                    if (problem == null) {
+                        found.add(new AdminReply.KitWithFiles(
+                                kit.descriptor().name(), kit.descriptor().version(), files));
+                    } else {
+                        leftOut.add(new AdminReply.RefusedKit(kit.source(), problem.text()));
+                    }
+                } catch (IOException e) {
+                    leftOut.add(new AdminReply.RefusedKit(kit.source(), String.valueOf(e.getMessage())));
+                }
+            }
+        }
+        return new AdminReply.KitFileList(found, leftOut);
+    }
+
+    /** Writes a kit here first, because the other nodes take it from this one. */
+    private AdminReply install(AdminRequest.InstallKit install, String by) {
+        var problem = PushRules.problem(install.name(), install.files());
+        if (problem != null) {
+            return failed(Failure.REFUSED, problem.text());
+        }
+        try {
+            scripts.write(new PushedKit(install.name(), 0, self, install.to(), install.files(), 0));
+        } catch (IOException e) {
+            return failed(Failure.REFUSED, "kit " + install.name() + " cannot be written: " + e.getMessage());
+        }
+        return submit(
+                new Command.PushKit(install.name(), self, install.to(), install.files()), install.timeoutMillis(), by);
+    }
+
+    private static Set<Path> sources(FromHost.Ready ready) {
+        var sources = new HashSet<Path>();
+        ready.kits().forEach(k -> sources.add(Path.of(k.source())));
+        ready.refused().forEach(r -> sources.add(Path.of(r.file())));
+        return sources;
+    }
+
+    private AdminReply submit(Command command, long timeoutMillis, String by) {
+        var millis = Math.clamp(timeoutMillis, 1, LONGEST_WAIT_MILLIS);
+        try {
+            var outcome = log.submit(command, by, Duration.ofMillis(millis)).get();
+            // the leader has committed it: the next request to this node must see it, too
+            keeper.awaitApplied(outcome.index(), SEEN_HERE_WITHIN);
+            return new AdminReply.Submitted(outcome);
+        } catch (ExecutionException e) {
+            return switch (e.getCause()) {
+                case SubmitException.NoQuorum none -> failed(Failure.NO_QUORUM, none.getMessage() + "");
+                case SubmitException.TooLong tooLong ->
+                    failed(Failure.BAD_REQUEST, "the command is too long: " + tooLong.getMessage());
+                case SubmitException unknown -> failed(Failure.UNKNOWN, unknown.getMessage() + "");
+                case null, default -> failed(Failure.UNKNOWN, String.valueOf(e.getCause()));
+            };
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failed(Failure.UNKNOWN, "the node is stopping");
+        }
+    }
+
+    private AdminReply form(String by) {
+        try {
+            return forming.formNew(by);
+        } catch (IOException e) {
+            return failed(Failure.UNKNOWN, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private AdminReply kits() {
+        var ready = kitHosts.kits();
+        return new AdminReply.KitList(
+                ready.kits().stream().map(NodeAdmin::kit).toList(),
+                ready.refused().stream()
+                        .map(r -> new AdminReply.RefusedKit(r.file(), r.reason()))
+                        .toList(),
+                ready.families().stream()
+                        .map(f -> new AdminReply.KitFamily(f.name(), f.source(), f.summary(), f.members()))
+                        .toList());
+    }
+
+    /** A list with one kit: the full list lacks kits that are made on demand, and those whose files have just been copied. */
+    private AdminReply kit(String name) {
+        try {
+            var described = kitHosts.describe(name).get(LONGEST_DESCRIPTION_SECONDS, TimeUnit.SECONDS);
+            return new AdminReply.KitList(
+                    described.kit().stream().map(NodeAdmin::kit).toList(),
+                    described.kit().isPresent()
+                            ? List.of()
+                            : List.of(new AdminReply.RefusedKit(name, described.reason())),
+                    List.of());
+        } catch (TimeoutException e) {
+            return failed(
+                    Failure.UNAVAILABLE,
+                    "the kit-host did not describe " + name + " within " + LONGEST_DESCRIPTION_SECONDS
+                            + " s. Next: try again, or ark kit list");
+        } catch (ExecutionException e) {
+            return failed(
+                    Failure.UNAVAILABLE,
+                    "the kit-host did not describe " + name + ": " + KitAnswers.whyMissing(e)
+                            + ". Next: try again, or ark status");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failed(Failure.UNAVAILABLE, "the node is stopping");
+        }
+    }
+
+    private static AdminReply.Kit kit(KitInfo info) {
+        var d = info.descriptor();
+        return new AdminReply.Kit(
+                d.name(),
+                d.version(),
+                d.summary(),
+                info.source(),
+                info.abilities().stream().map(Ability::name).toList(),
+                info.needs(),
+                d.parameters().stream().map(NodeAdmin::parameter).toList(),
+                d.timeouts().restore().toMillis(),
+                d.timeouts().remove().toMillis(),
+                d.timeouts().quickCheck().toMillis(),
+                d.timeouts().recover().toMillis(),
+                d.timeouts().release().toMillis());
+    }
+
+    private static AdminReply.Parameter parameter(ParameterSpec spec) {
+        return new AdminReply.Parameter(
+                spec.name(),
+                spec.type().name(),
+                spec.requirement() == ParameterSpec.Requirement.REQUIRED,
+                spec.defaultText().orElse(""),
+                spec.help(),
+                choices(spec));
+    }
+
+    private static List<String> choices(ParameterSpec spec) {
+        if (spec.bounds() instanceof Bounds.OneOf(List<String> values)) {
+            return values;
+        }
+        return spec.type() == ParameterType.FLAG ? List.of("true", "false") : List.of();
+    }
+
+    private AdminReply inspect(AdminRequest.Inspect inspect) {
+        var state = keeper.state();
+        var resource = state.resources().get(inspect.tag());
+        if (resource == null) {
+            return failed(Failure.NOT_FOUND, "there is no resource " + inspect.tag() + "; see: ark resource list");
+        }
+        var action = switch (inspect.inspection()) {
+            case QUICK_CHECK -> KitAction.QUICK_CHECK;
+            case DEEP_CHECK -> KitAction.DEEP_CHECK;
+            case PLAN -> KitAction.PLAN;
+            case PREFLIGHT -> KitAction.PREFLIGHT;
+            case TRACE -> KitAction.TRACE;
+            case SNAPSHOT -> KitAction.SNAPSHOT;
+        };
+        var parameters = switch (inspect.inspection()) {
+            case QUICK_CHECK, DEEP_CHECK, TRACE, SNAPSHOT ->
+                state.placementOf(inspect.tag()).parametersOn(self, resource);
+            case PLAN, PREFLIGHT -> resource.parametersOn(self); // of the next restore
+        };
+        var timeoutMillis = action == KitAction.DEEP_CHECK || action == KitAction.SNAPSHOT
+                ? resource.policy().timeoutMillis(Action.RESTORE)
+                : resource.policy().timeoutMillis(Action.QUICK_CHECK);
+        try {
+            var answer = kitHosts.inspect(
+                            inspect.tag().value(), resource.id(), resource.kit(), action, parameters, timeoutMillis)
+                    .get(timeoutMillis + 5_000, TimeUnit.MILLISECONDS);
+            var isTraced = action == KitAction.TRACE && answer.outcome() == Outcome.OK;
+            var summary = isTraced
+                    ? TraceSummary.of(
+                            inspect.tag(), state.placementOf(inspect.tag()).owner(), self, answer.traces())
+                    : answer.reason() + answer.warning();
+            return new AdminReply.Inspected(
+                    answer.outcome().name(), summary, lines(answer), answer.findings(), answer.traces());
+        } catch (ExecutionException | TimeoutException e) {
+            return failed(
+                    Failure.UNAVAILABLE,
+                    inspect.tag() + " was not checked: " + KitAnswers.whyMissing(e)
+                            + ". Next: try again, or ark status");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failed(Failure.UNAVAILABLE, "the node is stopping");
+        }
+    }
+
+    private AdminReply examine(AdminRequest.Scope scope) {
+        try {
+            return new AdminReply.Examined(
+                    preflights.now(scope == AdminRequest.Scope.ALL ? r -> true : preflights::usesAws));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return failed(Failure.UNAVAILABLE, "the node is stopping");
+        }
+    }
+
+    private static List<String> lines(FromHost.Finished finished) {
+        var lines = new ArrayList<String>();
+        finished.plan().ifPresent(plan -> {
+            plan.steps().forEach(s -> lines.add(KitDiagnostics.line(s)));
+            lines.addAll(plan.remarks());
+        });
+        for (var trace : finished.traces()) {
+            lines.add("from " + trace.from() + ": " + trace.verdict() + ", " + trace.reason());
+            trace.hops().forEach(h -> lines.add("  " + h.at() + " -> " + h.to() + "  (" + h.why() + ")"));
+        }
+        finished.snapshot().lines().forEach(lines::add);
+        return lines;
+    }
+
+    @Override
+    public Subscription watch(long afterIndex, Consumer<List<ClusterEvent>> listener) {
+        keeper.onEvents(listener);
+        listener.accept(keeper.state().events().stream()
+                .filter(e -> e.index() > afterIndex)
+                .toList());
+        return () -> keeper.removeEventListener(listener);
+    }
+
+    private static AdminReply.Failed failed(Failure failure, String text) {
+        return new AdminReply.Failed(failure, text);
+    }
+}

@@ -1,0 +1,143 @@
+package io.genericark.node.admin;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.audit.AuditEntry;
+import io.genericark.audit.AuditEntry.Result;
+import io.genericark.audit.AuditTrail;
+import io.genericark.audit.CommandWords;
+import io.genericark.codec.SubmitResult;
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.NodeId;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps which change this node was asked for, by whom, and what it answered: in the audit trail and in the log. Thread-safe. */
+final class NodeAudit {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAudit.class);
+    private static final int LONGEST = 500;
+
+    /** Who may only read must not be able to push the requests of others out of the trail. */
+    private static final long BETWEEN_DENIALS_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    private final NodeId self;
+    private final AuditTrail trail;
+    private final Map<String, Long> denied = new ConcurrentHashMap<>();
+
+    private record Outcome(long index, Result result, String answer) {}
+
+    NodeAudit(NodeId self, AuditTrail trail) {
+        this.self = self;
+        this.trail = trail;
+    }
+
+    /** Does nothing for a request that asks for no change. */
+    void record(long atMillis, AdminRequest request, String by, AdminReply reply) {
+        var words = words(request);
+        if (!words.isEmpty()) {
+            var outcome = outcome(reply);
+            add(new AuditEntry(
+                    outcome.index(), atMillis, self.value(), by, cut(words), outcome.result(), cut(outcome.answer())));
+        }
+    }
+
+    /** A request of a user who may only read: one a minute is kept. */
+    void denied(long atMillis, AdminRequest request, String by) {
+        var words = words(request);
+        var last = denied.getOrDefault(by, 0L);
+        if (!words.isEmpty() && atMillis - last >= BETWEEN_DENIALS_MILLIS) {
+            denied.put(by, atMillis);
+            add(new AuditEntry(0, atMillis, self.value(), by, cut(words), Result.NOT_PERMITTED, "read-only access"));
+        }
+    }
+
+    private void add(AuditEntry entry) {
+        trail.add(entry);
+        LOG.info(
+                "{} asked: {}: {}{}",
+                entry.by(),
+                entry.request(),
+                entry.result().name().toLowerCase(java.util.Locale.ROOT).replace('_', ' '),
+                entry.answer().isEmpty() ? "" : ": " + entry.answer());
+    }
+
+    private static String cut(String text) {
+        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
+    }
+
+    private static String words(AdminRequest request) {
+        return switch (request) {
+            case AdminRequest.Submit submit -> CommandWords.of(submit.command());
+            case AdminRequest.PushKit push ->
+                "push kit " + push.name() + " to " + (push.to().isEmpty() ? "all nodes" : push.to());
+            case AdminRequest.InstallKit install -> "install kit " + install.name();
+            case AdminRequest.ChangePlugin change -> change.change().word() + " plugin " + change.subject();
+            case AdminRequest.Fence fence -> "fence " + fence.node();
+            case AdminRequest.FormCluster _ -> "form a new cluster";
+            case AdminRequest.AcceptRehearsal accept ->
+                "accept the rehearsal of " + accept.tags() + " on " + accept.node();
+            case AdminRequest.Repair repair -> "request a repair of " + repair.tag() + " on " + repair.node();
+            case AdminRequest.Look _,
+                    AdminRequest.Status _,
+                    AdminRequest.Checks _,
+                    AdminRequest.Rehearse _,
+                    AdminRequest.Rehearsals _,
+                    AdminRequest.Watch _,
+                    AdminRequest.Operations _,
+                    AdminRequest.OneOperation _,
+                    AdminRequest.Logs _,
+                    AdminRequest.Audit _,
+                    AdminRequest.Measurements _,
+                    AdminRequest.Kits _,
+                    AdminRequest.OneKit _,
+                    AdminRequest.KitFiles _,
+                    AdminRequest.Inspect _,
+                    AdminRequest.Examine _,
+                    AdminRequest.Configuration _,
+                    AdminRequest.Plugins _ -> "";
+        };
+    }
+
+    private static Outcome outcome(AdminReply reply) {
+        return switch (reply) {
+            case AdminReply.Submitted(SubmitResult.Accepted accepted) ->
+                new Outcome(
+                        accepted.index(),
+                        Result.DONE,
+                        accepted.events().stream().map(ClusterEvent::text).collect(Collectors.joining("; ")));
+            case AdminReply.Submitted(SubmitResult.Refused refused) ->
+                new Outcome(refused.index(), Result.REFUSED, refused.refusal().text());
+            case AdminReply.PluginChanged(String text) -> new Outcome(0, Result.DONE, text);
+            case AdminReply.ClusterFormed(String text) -> new Outcome(0, Result.DONE, text);
+            case AdminReply.Fenced _ -> new Outcome(0, Result.DONE, "");
+            case AdminReply.Failed failed ->
+                new Outcome(
+                        0,
+                        switch (failed.failure()) {
+                            case UNKNOWN -> Result.UNKNOWN;
+                            case NOT_PERMITTED -> Result.NOT_PERMITTED;
+                            case BAD_REQUEST, NO_QUORUM, NOT_FOUND, REFUSED, UNAVAILABLE -> Result.REFUSED;
+                        },
+                        failed.text());
+            case AdminReply.Seen _,
+                    AdminReply.Rendered _,
+                    AdminReply.Event _,
+                    AdminReply.History _,
+                    AdminReply.LogLines _,
+                    AdminReply.Audited _,
+                    AdminReply.Measured _,
+                    AdminReply.Checked _,
+                    AdminReply.Rehearsed _,
+                    AdminReply.KitList _,
+                    AdminReply.KitFileList _,
+                    AdminReply.Inspected _,
+                    AdminReply.Examined _,
+                    AdminReply.Configured _,
+                    AdminReply.PluginList _ -> new Outcome(0, Result.DONE, "");
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package io.genericark.node.admin;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminReply.Failure;
+import io.genericark.admin.AdminRequest;
+import io.genericark.audit.AuditTrail;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.logging.LogLine;
+import io.genericark.logging.RecentLines;
+import io.genericark.node.common.NodeLog;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.ReplicatedState;
+import io.genericark.timing.DelayHistory;
+import io.genericark.timing.Delays;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/** The log, the audit trail and the measured delays of this node. Blocks on the disk. */
+public final class NodeLogs {
+    private static final int MOST_LINES = 10_000;
+    private static final int MOST_ENTRIES = 1_000;
+
+    private final NodeId self;
+    private final Supplier<ClusterState> state;
+    private final Optional<RecentLines> recent;
+    private final AuditTrail trail;
+    private final LongFunction<Delays> delaysSince;
+
+    public NodeLogs(NodeSettings settings, ReplicatedState keeper, DelayHistory delays) {
+        this(
+                settings.self(),
+                keeper::state,
+                NodeLog.recent(),
+                new AuditTrail(settings.stateDir().resolve("audit")),
+                delays::since);
+    }
+
+    NodeLogs(
+            NodeId self,
+            Supplier<ClusterState> state,
+            Optional<RecentLines> recent,
+            AuditTrail trail,
+            LongFunction<Delays> delaysSince) {
+        this.self = self;
+        this.state = state;
+        this.recent = recent;
+        this.trail = trail;
+        this.delaysSince = delaysSince;
+    }
+
+    /** Where this node keeps what it is asked for. */
+    public NodeAudit ofThisNode() {
+        return new NodeAudit(self, trail);
+    }
+
+    AdminReply measurements(AdminRequest.Measurements asked) {
+        return new AdminReply.Measured(delaysSince.apply(asked.sinceMillis()));
+    }
+
+    AdminReply lines(AdminRequest.Logs asked) {
+        if (recent.isEmpty()) {
+            return failed(Failure.UNAVAILABLE, self + " keeps no log");
+        }
+        var names = names(asked.tag());
+        try {
+            var found = recent.get()
+                    .find(new RecentLines.Query(
+                            asked.after(),
+                            asked.before(),
+                            asked.sinceMillis(),
+                            Math.clamp(asked.count(), 1, MOST_LINES),
+                            line -> line.level().toInt() >= asked.level().toInt() && isAbout(line, names)));
+            return new AdminReply.LogLines(found.lines(), found.hasEarlier(), found.last());
+        } catch (IOException e) {
+            return failed(Failure.UNAVAILABLE, self + " cannot read its log: " + e);
+        }
+    }
+
+    /** The resource and its hierarchy; none for all lines. */
+    private List<String> names(String tag) {
+        if (tag.isEmpty()) {
+            return List.of();
+        }
+        var now = state.get();
+        var known = new Tag(tag);
+        return now.resources().containsKey(known)
+                ? Hierarchies.of(now, known).members().stream().map(Tag::value).toList()
+                : List.of(tag);
+    }
+
+    private static boolean isAbout(LogLine line, List<String> names) {
+        return names.isEmpty() || names.stream().anyMatch(line::mentions);
+    }
+
+    AdminReply audit(AdminRequest.Audit asked) {
+        try {
+            return new AdminReply.Audited(trail.since(asked.sinceMillis(), Math.clamp(asked.count(), 1, MOST_ENTRIES)));
+        } catch (IOException e) {
+            return failed(Failure.UNAVAILABLE, self + ": " + e.getMessage());
+        }
+    }
+
+    private static AdminReply failed(Failure failure, String text) {
+        return new AdminReply.Failed(failure, text);
+    }
+}

@@ -1,0 +1,33 @@
+package io.genericark.node.admin;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.admin.NodeReport;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.node.checks.RehearsalRounds;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** What this node answers to requests that name it, whichever node they were given to. */
+public record OwnAnswers(
+        NodeLogs logs, RehearsalRounds rehearsals, Supplier<NodeReport> report, Consumer<NodeEvent> events) {
+    public AdminReply answer(AdminRequest.ToNode request) {
+        return switch (request) {
+            case AdminRequest.Logs asked -> logs.lines(asked);
+            case AdminRequest.Audit asked -> logs.audit(asked);
+            case AdminRequest.Measurements asked -> logs.measurements(asked);
+            case AdminRequest.Checks _ -> checks();
+            case AdminRequest.Rehearse asked -> rehearsals.begin(asked.tags());
+            case AdminRequest.Rehearsals _ -> rehearsals.results();
+            case AdminRequest.AcceptRehearsal asked -> rehearsals.accept(asked.tags());
+            case AdminRequest.Repair asked -> {
+                events.accept(new NodeEvent.RepairRequested(asked.tag()));
+                yield checks();
+            }
+        };
+    }
+
+    private AdminReply checks() {
+        return new AdminReply.Checked(report.get().resources());
+    }
+}

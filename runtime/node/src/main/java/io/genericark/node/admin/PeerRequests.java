@@ -1,0 +1,76 @@
+package io.genericark.node.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.genericark.admin.AdminJson;
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminReply.Failure;
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterState;
+import java.io.IOException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tools.jackson.core.JacksonException;
+
+/** Takes a request to the node that it names, and answers those that other nodes pass on. Blocks for a short time. */
+public final class PeerRequests {
+    private final NodeId self;
+    private final Supplier<ClusterState> state;
+    private final Peers peers;
+    private final Function<AdminRequest.ToNode, AdminReply> own;
+
+    /** Asks another node, which answers by {@link #answer}. */
+    public interface Peers {
+        byte[] ask(NodeId node, byte[] question) throws IOException;
+    }
+
+    /** @param own answers for this node, without waiting for kits or for the cluster */
+    public PeerRequests(
+            NodeId self, Supplier<ClusterState> state, Peers peers, Function<AdminRequest.ToNode, AdminReply> own) {
+        this.self = self;
+        this.state = state;
+        this.peers = peers;
+        this.own = own;
+    }
+
+    AdminReply ask(AdminRequest.ToNode request) {
+        var node = request.node();
+        if (node.equals(self)) {
+            return own.apply(request);
+        }
+        if (!state.get().nodes().containsKey(node)) {
+            return new AdminReply.Failed(Failure.NOT_FOUND, "there is no node " + node + ". Next: ark node list");
+        }
+        try {
+            return AdminJson.reply(
+                    new String(peers.ask(node, AdminJson.line(request).getBytes(UTF_8)), UTF_8));
+        } catch (IOException e) {
+            return new AdminReply.Failed(Failure.UNAVAILABLE, node + " does not answer: " + e.getMessage());
+        } catch (IllegalArgumentException | JacksonException older) {
+            return new AdminReply.Failed(
+                    Failure.UNAVAILABLE,
+                    node
+                            + " runs an earlier version of ark, which does not pass this on. Next: upgrade it, or look at its log there");
+        }
+    }
+
+    /** The answer to another node's question. */
+    public byte[] answer(byte[] question) {
+        return AdminJson.line(answer(new String(question, UTF_8))).getBytes(UTF_8);
+    }
+
+    private AdminReply answer(String question) {
+        AdminRequest asked;
+        try {
+            asked = AdminJson.request(question);
+        } catch (IllegalArgumentException | JacksonException newer) {
+            return new AdminReply.Failed(
+                    Failure.UNAVAILABLE,
+                    self + " runs an earlier version of ark, which does not know this request. Next: upgrade it");
+        }
+        return asked instanceof AdminRequest.ToNode request && request.node().equals(self)
+                ? own.apply(request)
+                : new AdminReply.Failed(Failure.BAD_REQUEST, "other nodes may ask " + self + " only about itself");
+    }
+}

@@ -1,0 +1,118 @@
+package io.genericark.node.alert;
+
+import io.genericark.alert.Alert;
+import io.genericark.core.Diagnostic;
+import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
+import io.genericark.process.JavaOptions;
+import io.genericark.process.NodePriority;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The process that sends what waits in the outbox. It ends by itself when nothing is due, or when this process ends. It has a low
+ * priority, so that services do not wait for it. For one thread.
+ */
+public final class SenderProcess implements AlertRounds.Sending {
+    /** The main class of the process, which is in a module that this one does not see. */
+    public static final String MAIN = "io.genericark.alertsender.AlertSender";
+
+    private static final long PAUSE_AFTER_FAILURE_MILLIS = 60_000;
+    private static final List<String> JVM_OPTIONS = List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xmx64m",
+            "-Xss512k",
+            "-Xlog:disable",
+            "-Xlog:all=error:stderr",
+            "-Dlogback.configurationFile=io/genericark/alertsender/logback.xml");
+
+    private final Path directory;
+    private final Path secretsDir;
+    private @Nullable Process process;
+    private long startedMillis = Long.MIN_VALUE / 2;
+
+    public SenderProcess(Path directory, Path secretsDir) {
+        this.directory = directory;
+        this.secretsDir = secretsDir;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return process != null && process.isAlive();
+    }
+
+    @Override
+    public void start(long now) throws IOException {
+        if (isRunning() || (problem().isPresent() && now - startedMillis < PAUSE_AFTER_FAILURE_MILLIS)) {
+            return;
+        }
+        startedMillis = now;
+        var builder = new ProcessBuilder(command())
+                .redirectErrorStream(true)
+                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
+                .redirectOutput(output().toFile());
+        JavaOptions.hide(builder.environment());
+        process = NodePriority.startOrdinary(builder);
+    }
+
+    private List<String> command() {
+        var command = new ArrayList<>(List.of(
+                "nice",
+                "-n",
+                "10",
+                Path.of(property("java.home"), "bin", "java").toString()));
+        command.addAll(JVM_OPTIONS);
+        command.addAll(ClassArchives.options(ClassArchives.Role.SHELL));
+        command.addAll(List.of(
+                "-cp",
+                ClassPath.forChildren(),
+                MAIN,
+                directory.toString(),
+                secretsDir.toString(),
+                Long.toString(ProcessHandle.current().pid())));
+        return command;
+    }
+
+    private static String property(String name) {
+        return Objects.requireNonNull(System.getProperty(name), name);
+    }
+
+    private Path output() {
+        return directory.resolve("sender.log");
+    }
+
+    @Override
+    public Optional<Diagnostic> problem() {
+        if (process == null || process.isAlive() || process.exitValue() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                "alerts are not sent",
+                "the process that sends them ended with " + process.exitValue() + lastLine(),
+                "the whole output is in " + output()));
+    }
+
+    private String lastLine() {
+        try {
+            var lines = new String(Files.readAllBytes(output()), StandardCharsets.UTF_8)
+                    .strip()
+                    .lines()
+                    .toList();
+            return lines.isEmpty() ? "" : ": " + Alert.oneLine(lines.getLast());
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

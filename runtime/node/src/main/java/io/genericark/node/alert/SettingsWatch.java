@@ -1,0 +1,87 @@
+package io.genericark.node.alert;
+
+import io.genericark.alert.AlertsFile;
+import io.genericark.alert.Destination;
+import io.genericark.config.ConfigProblem;
+import io.genericark.config.ConfigRefusedException;
+import io.genericark.core.Diagnostic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Follows {@code alerts.conf}. While it is not valid, the last valid one stays in use. For one thread; blocks on the disk. */
+final class SettingsWatch {
+    private static final long EVERY_MILLIS = 5_000;
+
+    private final Path file;
+    private final Path secretsDir;
+    private List<Destination> destinations = List.of();
+    private List<Diagnostic> invalid = List.of();
+    private List<Diagnostic> secrets = List.of();
+    private String version = "";
+    private long lookedMillis = Long.MIN_VALUE / 2;
+
+    SettingsWatch(Path file, Path secretsDir) {
+        this.file = file;
+        this.secretsDir = secretsDir;
+    }
+
+    List<Destination> destinations() {
+        return destinations;
+    }
+
+    List<Diagnostic> problems() {
+        return Stream.concat(invalid.stream(), secrets.stream()).toList();
+    }
+
+    /** Reads the file again if it has changed. */
+    void look(long now) {
+        if (now - lookedMillis < EVERY_MILLIS) {
+            return;
+        }
+        lookedMillis = now;
+        var present = version();
+        if (!present.equals(version)) {
+            version = present;
+            read();
+        }
+        secrets = destinations.stream()
+                .flatMap(each -> each.problems(secretsDir).stream()
+                        .map(e -> Diagnostic.warning(
+                                "alerts cannot be sent to " + each.name(), e.what() + ": " + e.why(), e.next())))
+                .toList();
+    }
+
+    private void read() {
+        try {
+            destinations = Files.exists(file) ? AlertsFile.read(file) : List.of();
+            invalid = List.of();
+        } catch (ConfigRefusedException e) {
+            invalid = e.problems().stream().map(this::problem).toList();
+        } catch (IOException e) {
+            invalid = List.of(Diagnostic.warning(
+                    file + " cannot be read",
+                    e.toString(),
+                    "check its permissions; the node's user must be able to read it"));
+        }
+    }
+
+    private Diagnostic problem(ConfigProblem problem) {
+        var text = problem.diagnostic();
+        return Diagnostic.warning(
+                problem.where() + ": " + text.what(),
+                text.why()
+                        + (destinations.isEmpty() ? ". No alerts are sent" : ". The last valid settings stay in use"),
+                text.next());
+    }
+
+    private String version() {
+        try {
+            return Files.getLastModifiedTime(file) + " " + Files.size(file);
+        } catch (IOException missing) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.genericark.node.checks;
+
+import io.genericark.api.Preflight;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.node.execution.KitAnswers;
+import io.genericark.node.execution.KitDiagnostics;
+import io.genericark.node.execution.KitHosts;
+import io.genericark.rehearsal.RehearsalFindings;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Rehearses one resource with its kit: the plan of a restore on this node, and the deep preflight. Changes nothing; blocks. */
+public record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHosts)
+        implements RehearsalRounds.Kits {
+    @Override
+    public Optional<RehearsalFindings> rehearse(Resource resource) throws InterruptedException {
+        if (needsItsChildren(resource)) {
+            return Optional.empty();
+        }
+        return Optional.of(ask(resource, KitAction.PLAN).plus(ask(resource, KitAction.DEEP_PREFLIGHT)));
+    }
+
+    /** What a kit checks on this machine may exist only while the children of the resource are in service here. */
+    private boolean needsItsChildren(Resource resource) {
+        var now = state.get();
+        var name = KitCompatibility.bare(resource.kit());
+        var usesAws = kitHosts.kits().kits().stream()
+                .anyMatch(kit ->
+                        kit.descriptor().name().equals(name) && !kit.policy().isEmpty());
+        return !usesAws
+                && !Hierarchies.children(now, resource.tag()).stream()
+                        .allMatch(child -> now.statusOf(child, self).state().inService());
+    }
+
+    private RehearsalFindings ask(Resource resource, KitAction action) throws InterruptedException {
+        var placement = state.get().placementOf(resource.tag());
+        var parameters =
+                self.equals(placement.owner()) ? placement.parametersOn(self, resource) : resource.parametersOn(self);
+        var timeoutMillis = resource.policy().timeoutMillis(Action.QUICK_CHECK);
+        var answer = kitHosts.inspect(
+                resource.tag().value(), resource.id(), resource.kit(), action, parameters, timeoutMillis);
+        return findings(action, KitAnswers.await(answer, 2 * timeoutMillis)); // it may wait for a quickCheck
+    }
+
+    static RehearsalFindings findings(KitAction action, FromHost.Finished finished) {
+        return switch (finished.outcome()) {
+            case OK ->
+                new RehearsalFindings(
+                        finished.plan().stream()
+                                .flatMap(plan -> plan.steps().stream())
+                                .map(KitDiagnostics::line)
+                                .toList(),
+                        KitDiagnostics.problems(finished.findings())
+                                .map(KitDiagnostics::cut)
+                                .toList(),
+                        finished.findings().stream()
+                                .filter(finding -> finding.severity() == Preflight.Severity.UNKNOWN)
+                                .map(finding -> KitDiagnostics.cut(
+                                        Diagnostic.warning(finding.what(), finding.why(), finding.next())))
+                                .toList());
+            case UNSUPPORTED -> RehearsalFindings.NONE;
+            // the problems that this hides are not fixed
+            case DENIED, BROKEN, NOT_STARTED ->
+                new RehearsalFindings(
+                        List.of(),
+                        List.of(Diagnostic.error(
+                                "its " + action.word() + " failed", KitDiagnostics.cut(finished.reason()), "")),
+                        unchecked(action, "it failed").unchecked());
+            case HEALTHY, DRIFTED, FAILED, UNKNOWN, UNANSWERED, TRANSIENT, INDETERMINATE, TIMED_OUT, CANCELLED ->
+                unchecked(action, finished.reason());
+        };
+    }
+
+    private static RehearsalFindings unchecked(KitAction action, String why) {
+        var what = action == KitAction.PLAN ? RehearsalFindings.PLAN : "its preflight";
+        return new RehearsalFindings(
+                List.of(), List.of(), List.of(Diagnostic.warning(what, KitDiagnostics.cut(why), "")));
+    }
+}

@@ -1,0 +1,59 @@
+package io.genericark.node.common;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterState;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * All problems on this machine, collected from every part of the node that checks something and reported to the cluster: {@code ark status}
+ * shows them on every node. Thread-safe; {@link #report} never blocks.
+ *
+ * <p>Compares its list with the cluster's every two seconds, so that a lost proposal or a new incarnation does no harm.
+ */
+public final class NodeProblems {
+    public static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final NodeId self;
+    private final Supplier<ClusterState> state;
+    private final Consumer<Command> propose;
+    private final TreeMap<String, List<Diagnostic>> bySource = new TreeMap<>();
+    private final List<Supplier<List<Diagnostic>>> asked = new CopyOnWriteArrayList<>();
+
+    public NodeProblems(NodeId self, Supplier<ClusterState> state, Consumer<Command> propose) {
+        this.self = self;
+        this.state = state;
+        this.propose = propose;
+    }
+
+    /** Replaces the problems of one part of the node, named by {@code source}; an empty list when there are none. */
+    public synchronized void report(String source, List<Diagnostic> problems) {
+        bySource.put(source, List.copyOf(problems));
+    }
+
+    /** Registers a part of the node that is asked for its problems at each comparison; it must not block. */
+    public void ask(Supplier<List<Diagnostic>> part) {
+        asked.add(part);
+    }
+
+    public synchronized List<Diagnostic> all() {
+        return Stream.concat(bySource.values().stream(), asked.stream().map(Supplier::get))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    public void tellWhatIsNew() {
+        var node = state.get().nodes().get(self);
+        var now = all();
+        if (node != null && !node.problems().equals(now)) {
+            propose.accept(new Command.ReportNode(self, node.incarnation(), now));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.genericark.node.common;
+
+import io.genericark.config.TimingBudget;
+import io.genericark.config.TimingConfig;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Timing;
+import io.genericark.core.state.ClusterState;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares the cluster's timing, which applies on all nodes, with this node's configuration. */
+public final class TimingInForce {
+    private static final String UNCONFIRMED =
+            "the timing was changed, and a majority has not confirmed it yet: until then promises cover the previous one, too";
+    /** Any valid value: the election timeouts are settings of each node. */
+    private static final long ELECTION_MILLIS = 300;
+
+    private TimingInForce() {}
+
+    public static Timing of(NodeSettings settings, ClusterState state) {
+        return state.isFormed() ? state.timing() : settings.timing();
+    }
+
+    /** What guard and kits may use. During a change of timing this is within the old and the new one. */
+    public static Timing allowed(NodeSettings settings, ClusterState state) {
+        return state.isFormed() ? state.allowedTiming() : settings.timing();
+    }
+
+    /** Why no cluster can use this timing; empty when one can. */
+    public static Optional<String> refusal(Timing timing) {
+        var budget = new TimingConfig(timing, ELECTION_MILLIS, 2 * ELECTION_MILLIS, 0);
+        return TimingBudget.of(budget).stream()
+                .filter(each -> !each.holds())
+                .findFirst()
+                .map(broken -> "impossible time budget: " + broken.text() + ", but " + broken.why()
+                        + ". Nothing was changed. Next: choose other values, or a profile");
+    }
+
+    /** Why this node cannot change from one timing to another, and what to do; empty when it can. */
+    public static String objection(NodeSettings settings, Timing from, Timing to) {
+        var longest = TimingBudget.longestCallMillis(to);
+        if (settings.wantedCall().toMillis() > longest) {
+            return "its configuration gives one call of a kit "
+                    + settings.wantedCall().toMillis() + " ms, and only "
+                    + longest + " ms are left. Next: on " + settings.self()
+                    + ", lower ark.timing.longest-call and restart ark, or choose a longer lease";
+        }
+        return settings.watchdog()
+                .filter(device -> WatchdogTimeout.problems(device, WatchdogTimeout.SYSFS, from)
+                        .isEmpty())
+                .flatMap(device -> WatchdogTimeout.problems(device, WatchdogTimeout.SYSFS, to).stream()
+                        .findFirst())
+                .map(Diagnostic::sentence)
+                .orElse("");
+    }
+
+    /** A call started under a lease must end before other nodes act, whatever the configuration says. */
+    public static long longestCallMillis(NodeSettings settings, Timing timing) {
+        return Math.min(settings.longestCall().toMillis(), TimingBudget.longestCallMillis(timing));
+    }
+
+    /** The budget that is in force, for {@code ark config show --timing}. */
+    public static String explain(NodeSettings settings, ClusterState state) {
+        Timing timing = of(settings, state);
+        String budget = TimingBudget.explain(new TimingConfig(
+                timing,
+                settings.electionTimeoutMin().toMillis(),
+                settings.electionTimeoutMax().toMillis(),
+                longestCallMillis(settings, timing)));
+        return budget
+                + (state.promisedTiming().equals(timing) || !state.isFormed() ? "" : UNCONFIRMED + "\n")
+                + (timing.equals(settings.timing()) ? "" : differs(settings, timing) + "\n");
+    }
+
+    public static List<Diagnostic> problems(NodeSettings settings, ClusterState state) {
+        Timing timing = of(settings, state);
+        if (timing.equals(settings.timing())) {
+            return List.of();
+        }
+        return List.of(Diagnostic.warning(
+                "ark.timing in the configuration differs from the cluster's",
+                differs(settings, timing),
+                "set ark.timing { " + timing.words() + " } in the configuration of " + settings.self()));
+    }
+
+    private static String differs(NodeSettings settings, Timing timing) {
+        return "the cluster uses " + timing.words() + "; the configuration of " + settings.self() + " has "
+                + settings.timing().words();
+    }
+}

@@ -1,0 +1,41 @@
+package io.genericark.node.execution;
+
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.resource.Action;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+
+/** Translates between the kit-host's terms and the core's. */
+final class KitActions {
+    private KitActions() {}
+
+    static KitAction of(Action action) {
+        return switch (action) {
+            case RESTORE -> KitAction.RESTORE;
+            case REMOVE -> KitAction.REMOVE;
+            case QUICK_CHECK -> KitAction.QUICK_CHECK;
+            case RECOVER -> KitAction.RECOVER;
+            case DEEP_CHECK -> KitAction.DEEP_CHECK;
+        };
+    }
+
+    /**
+     * The core's view of an answer: it distinguishes known failures from unknown ones, and leaves details to the
+     * reason.
+     */
+    static ActionResult result(FromHost.Finished finished) {
+        var outcome = switch (finished.outcome()) {
+            case OK, HEALTHY -> ActionResult.Outcome.OK;
+            case DRIFTED -> ActionResult.Outcome.DRIFTED;
+            case FAILED, TRANSIENT, DENIED, BROKEN -> ActionResult.Outcome.FAILED;
+            case NOT_STARTED -> ActionResult.Outcome.NOT_STARTED;
+            case UNKNOWN -> ActionResult.Outcome.UNKNOWN;
+            case UNANSWERED -> ActionResult.Outcome.UNANSWERED;
+            case INDETERMINATE -> ActionResult.Outcome.INDETERMINATE;
+            case TIMED_OUT -> ActionResult.Outcome.TIMED_OUT;
+            case CANCELLED -> ActionResult.Outcome.CANCELLED;
+            case UNSUPPORTED -> ActionResult.Outcome.UNSUPPORTED;
+        };
+        return new ActionResult(outcome, finished.reason(), finished.warning());
+    }
+}

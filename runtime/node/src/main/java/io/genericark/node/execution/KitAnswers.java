@@ -1,0 +1,43 @@
+package io.genericark.node.execution;
+
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.Outcome;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Waits for the result of a check that changes nothing. */
+public final class KitAnswers {
+    /** The kit-host enforces the timeout; this is for one that does not answer at all. */
+    private static final long PATIENCE_MILLIS = 5_000;
+
+    private KitAnswers() {}
+
+    /** The kit's answer, or {@link Outcome#UNKNOWN} with the reason why there is none. */
+    public static FromHost.Finished await(CompletableFuture<FromHost.Finished> answer, long timeoutMillis)
+            throws InterruptedException {
+        try {
+            return answer.get(timeoutMillis + PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            return unknown(whyMissing(e));
+        }
+    }
+
+    /** Why the wait for an answer of the kit-host failed, for the operator. */
+    public static String whyMissing(Exception failure) {
+        if (failure instanceof TimeoutException) {
+            return "the kit did not answer in time";
+        }
+        var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return Objects.requireNonNullElseGet(cause.getMessage(), cause::toString);
+    }
+
+    private static FromHost.Finished unknown(String why) {
+        return new FromHost.Finished(
+                0, Outcome.UNKNOWN, why, "", 0, Optional.empty(), List.of(), List.of(), List.of(), "", List.of());
+    }
+}

@@ -1,0 +1,458 @@
+package io.genericark.node.execution;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.FencingOrder;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.resource.Action;
+import io.genericark.kitclient.KitHostClient;
+import io.genericark.kitclient.KitHostLaunch;
+import io.genericark.kitclient.KitHostListener;
+import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.process.Boottime;
+import io.genericark.release.ReleaseCommand;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The running kit-host, its pending requests, and the standby that will replace it. A kit-host that ends by itself is replaced.
+ *
+ * <p>An action is sent to the kit-host only while the guard has confirmed a running lease: otherwise a node that is stopped at that moment
+ * would leave something behind that nothing ends. Checks also wait until the kit-host has loaded its kits: they have short timeouts, and a
+ * kit-host that starts slowly on a busy machine would be considered stuck and restarted forever. Thread-safe; nothing blocks.
+ */
+public final class KitHosts implements FencingAttempts.Host {
+    private static final Logger LOG = LoggerFactory.getLogger(KitHosts.class);
+
+    private static final long LONGEST_START_NANOS = 180_000_000_000L;
+
+    private final KitHostLaunch launch;
+    private final LongSupplier armedUntil;
+    private final Consumer<NodeEvent> events;
+    private final Consumer<FromHost.Ready> onKits;
+    private final PendingRequests unanswered = new PendingRequests();
+    private ReleaseCommand whenOrphaned;
+    private SortedSet<String> used = Collections.emptySortedSet();
+    private @Nullable KitHostClient kitHost;
+    private @Nullable StandbyKitHost successor;
+    private volatile FromHost.Ready kits = FromHost.Ready.NOTHING;
+    private String state = "not started";
+    private boolean isReady;
+    private long startedAt;
+    private long leaseUntil;
+    private long longestCallMillis;
+    private long generation;
+    private final RestartPauses pauses = new RestartPauses();
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param whenOrphaned what a kit-host runs when node and guard have both died
+     * @param armedUntil until when the guard has confirmed the lease
+     * @param onKits receives what a kit-host reports about its kits
+     */
+    public KitHosts(
+            KitHostLaunch launch,
+            ReleaseCommand whenOrphaned,
+            LongSupplier armedUntil,
+            Consumer<NodeEvent> events,
+            Consumer<FromHost.Ready> onKits) {
+        this.launch = launch;
+        this.whenOrphaned = whenOrphaned;
+        this.armedUntil = armedUntil;
+        this.events = events;
+        this.onKits = onKits;
+    }
+
+    public FromHost.Ready kits() {
+        return kits;
+    }
+
+    /** For the operator. */
+    public synchronized String state() {
+        var waits = successor != null && successor.kits() != null;
+        return waits ? state + "; a new one takes over when this one is idle" : state;
+    }
+
+    /** This node has no kit-host; {@code why} is for the operator. */
+    synchronized void leaveOut(String why) {
+        state = why;
+    }
+
+    // ---- for the node's thread ------------------------------------------------------------------------------------
+
+    synchronized void leaseUntil(long bootNanos) {
+        leaseUntil = bootNanos;
+        if (kitHost != null) {
+            kitHost.leaseUntil(bootNanos);
+        }
+        handOver();
+    }
+
+    /** What a kit-host runs when node and guard have both died. */
+    synchronized void whenOrphaned(ReleaseCommand command) {
+        whenOrphaned = command;
+        if (kitHost != null) {
+            kitHost.whenOrphaned(command);
+        }
+        if (successor != null) {
+            successor.client().whenOrphaned(command);
+        }
+    }
+
+    private KitHostClient launch(Listener listener) throws IOException {
+        var client = KitHostClient.start(launch, listener);
+        client.whenOrphaned(whenOrphaned);
+        client.prepare(used);
+        return client;
+    }
+
+    /** The kits of all resources that may come to this node. */
+    public synchronized void used(SortedSet<String> kits) {
+        if (used.equals(kits)) {
+            return;
+        }
+        used = kits;
+        if (kitHost != null) {
+            kitHost.prepare(kits);
+        }
+        if (successor != null) {
+            successor.client().prepare(kits);
+        }
+    }
+
+    /** The time limit for one external call of a kit. Running actions get no more than they had. */
+    synchronized void longestCall(long millis) {
+        if (longestCallMillis == millis) {
+            return;
+        }
+        longestCallMillis = millis;
+        if (kitHost != null) {
+            kitHost.longestCall(millis);
+        }
+        if (successor != null) {
+            successor.client().longestCall(millis);
+        }
+    }
+
+    synchronized void start(ActionOrder order) {
+        unanswered.add(order, Boottime.nanos());
+        handOver();
+    }
+
+    private void handOver() {
+        var now = Boottime.nanos();
+        unanswered.takeOverdue(now).forEach(this::neverBegan);
+        endWhatDoesNotStart(now);
+        if (kitHost == null || armedUntil.getAsLong() <= now) {
+            return;
+        }
+        for (var order : unanswered.waiting()) {
+            if (isHeldUp(order, now)) {
+                continue;
+            }
+            unanswered.handedOver(order);
+            kitHost.start(new ActionRequest(
+                    order.actionId(),
+                    order.tag().value(),
+                    order.id(),
+                    order.kit(),
+                    KitActions.of(order.action()),
+                    order.parameters(),
+                    order.epoch(),
+                    order.incarnation(),
+                    order.timeoutMillis(),
+                    order.releaseMillis(),
+                    longestCallMillis));
+        }
+    }
+
+    private boolean isHeldUp(ActionOrder order, long now) {
+        return order.action() == Action.QUICK_CHECK
+                && (!isReady || (successor != null && successor.holdsUpChecks(unanswered, now)));
+    }
+
+    private void neverBegan(ActionOrder order) {
+        var why = order.action().word() + " did not start within " + order.timeoutMillis() + " ms: the kit-host is "
+                + state;
+        var outcome =
+                order.action() == Action.RESTORE ? ActionResult.Outcome.NOT_STARTED : ActionResult.Outcome.TIMED_OUT;
+        events.accept(new NodeEvent.ActionFinished(order.actionId(), ActionResult.of(outcome, why)));
+    }
+
+    private void endWhatDoesNotStart(long now) {
+        if (kitHost != null && !isReady && now - startedAt >= LONGEST_START_NANOS) {
+            startedAt = now;
+            replace("the kit-host did not load its kits within " + LONGEST_START_NANOS / 1_000_000_000 + " s");
+        }
+    }
+
+    /** Like every action that changes something, it begins only while the guard has confirmed a running lease. */
+    @Override
+    public synchronized long fence(FencingOrder order, CompletableFuture<FromHost.Finished> answer) {
+        if (kitHost == null || armedUntil.getAsLong() <= Boottime.nanos()) {
+            answer.completeExceptionally(new IOException("this node has no lease yet; the kit-host is " + state));
+            return 0;
+        }
+        var number = unanswered.inspection(answer);
+        kitHost.start(new ActionRequest(
+                number,
+                fencingTag(order.node()),
+                order.node().value(),
+                order.kit(),
+                KitAction.FENCE,
+                order.parameters(),
+                0,
+                0,
+                order.timeoutMillis(),
+                0,
+                longestCallMillis));
+        return number;
+    }
+
+    @Override
+    public synchronized void cancel(long actionId) {
+        if (unanswered.withdraw(actionId)) {
+            events.accept(new NodeEvent.ActionFinished(
+                    actionId, ActionResult.of(ActionResult.Outcome.CANCELLED, "cancelled before it started")));
+        } else if (kitHost != null) {
+            kitHost.cancel(actionId);
+        }
+    }
+
+    /** Replaces the running kit-host because it no longer answers. */
+    synchronized void replace(String why) {
+        LOG.error("{}; replacing the kit-host", why);
+        if (kitHost != null) {
+            kitHost.end();
+        }
+    }
+
+    /** Stops the kit-host and drops its pending requests; nothing starts before {@link #start()}. Repeatable. */
+    synchronized void end() {
+        leaseUntil = 0;
+        generation++;
+        unanswered.forgetOrders();
+        unanswered.hostEnded("the kit-host was stopped");
+        endSuccessor("this node released everything");
+        if (kitHost != null) {
+            kitHost.end();
+            kitHost = null;
+            state = "ended";
+        }
+    }
+
+    // ---- for administrators ---------------------------------------------------------------------------------------
+
+    /** Has a kit inspect a resource, without an epoch and outside of the core. */
+    public synchronized CompletableFuture<FromHost.Finished> inspect(
+            String tag, String id, String kit, KitAction action, Map<String, String> parameters, long timeoutMillis) {
+        if (kitHost == null) {
+            return notRunning();
+        }
+        var answer = new CompletableFuture<FromHost.Finished>();
+        var number = unanswered.inspection(answer);
+        kitHost.start(
+                new ActionRequest(number, tag, id, kit, action, parameters, 0, 0, timeoutMillis, 0, longestCallMillis));
+        return answer;
+    }
+
+    /** Has the kit-host scan its kits again; one that starts later does so anyway. */
+    public synchronized void lookAtKits() {
+        if (kitHost != null) {
+            kitHost.describe();
+        }
+    }
+
+    /** The description of one kit: made on demand, or from the disk as it is now. {@link #kits} is then as new. */
+    public synchronized CompletableFuture<FromHost.Described> describe(String kit) {
+        if (kitHost == null) {
+            return notRunning();
+        }
+        var answer = new CompletableFuture<FromHost.Described>();
+        kitHost.describeKit(unanswered.description(answer), kit);
+        return answer;
+    }
+
+    private <T> CompletableFuture<T> notRunning() {
+        return CompletableFuture.failedFuture(new IOException("the kit-host is not running: " + state));
+    }
+
+    /**
+     * Starts another kit-host, which loads all kits again and takes over when no action is running
+     * ({@link StandbyKitHost}).
+     *
+     * @return the kits, once it has taken over; an exception when the previous kits stay in use
+     */
+    public synchronized CompletableFuture<FromHost.Ready> renew() {
+        endSuccessor("replaced by a later change");
+        if (kitHost == null) {
+            return notRunning();
+        }
+        try {
+            var listener = new Listener();
+            var next = new StandbyKitHost(launch(listener));
+            successor = next;
+            listener.self.complete(next.client());
+            return next.inPlace();
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void endSuccessor(String why) {
+        if (successor != null) {
+            successor.end(why);
+            successor = null;
+        }
+    }
+
+    // ---- the processes --------------------------------------------------------------------------------------------
+
+    /** Starts a kit-host if none is running. */
+    synchronized void start() {
+        if (kitHost != null) {
+            return;
+        }
+        try {
+            state = "starting";
+            isReady = false;
+            startedAt = Boottime.nanos();
+            var listener = new Listener();
+            var started = launch(listener);
+            kitHost = started;
+            started.leaseUntil(leaseUntil);
+            listener.self.complete(started); // from here on its messages are processed
+        } catch (IOException e) {
+            state = "failed to start: " + e.getMessage();
+            events.accept(new NodeEvent.KitHostDied(state));
+        }
+    }
+
+    private void takeOver() {
+        var next = successor;
+        if (next == null || next.kits() == null || !unanswered.isAtNothing()) {
+            return;
+        }
+        successor = null;
+        var old = kitHost;
+        kitHost = next.client();
+        kitHost.leaseUntil(leaseUntil);
+        if (old != null) {
+            old.end();
+        }
+        LOG.info("the kit-host was replaced while it was idle");
+        use(next.kits());
+        next.inPlace().complete(next.kits());
+        handOver();
+    }
+
+    private void use(FromHost.Ready ready) {
+        isReady = true;
+        kits = ready;
+        state = "running, " + ready.kits().size() + " kits";
+        ready.refused().forEach(r -> LOG.warn("kit refused: {}: {}", r.file(), r.reason()));
+        onKits.accept(ready);
+    }
+
+    /** Ignores a kit-host that was stopped in the meantime. */
+    private synchronized void ready(KitHostClient which, FromHost.Ready ready) {
+        if (successor != null && which == successor.client()) {
+            successor.ready(ready);
+            takeOver();
+        } else if (which == kitHost) {
+            use(ready);
+            handOver();
+        }
+    }
+
+    private synchronized void answered() {
+        takeOver();
+    }
+
+    private synchronized void died(KitHostClient which, String reason) {
+        if (successor != null && which == successor.client()) {
+            endSuccessor(reason);
+            handOver();
+        }
+        if (which != kitHost) {
+            return;
+        }
+        unanswered.hostEnded(reason);
+        LOG.error("{}", reason);
+        kitHost = null;
+        state = "ended: " + reason;
+        takeOver();
+        if (kitHost == null) {
+            startAfter(pauses.after(Boottime.nanos() - startedAt));
+        }
+        events.accept(new NodeEvent.KitHostDied(reason));
+    }
+
+    /** Waits longer each time, so that a kit-host that keeps failing at its start does not load the machine. */
+    private void startAfter(long pauseMillis) {
+        if (pauseMillis == 0) {
+            start();
+            return;
+        }
+        var now = generation;
+        state = state + "; restarting in " + pauseMillis + " ms";
+        CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS).execute(() -> {
+            synchronized (this) {
+                if (generation == now) {
+                    start();
+                }
+            }
+        });
+    }
+
+    private final class Listener implements KitHostListener {
+        private final CompletableFuture<KitHostClient> self = new CompletableFuture<>();
+
+        @Override
+        public void onReady(FromHost.Ready ready) {
+            var _ = self.thenAccept(client -> KitHosts.this.ready(client, ready));
+        }
+
+        @Override
+        public void onDescribed(FromHost.Described described) {
+            unanswered.described(described);
+            answered();
+        }
+
+        @Override
+        public void onFinished(FromHost.Finished finished) {
+            if (unanswered.finished(finished)) {
+                events.accept(new NodeEvent.ActionFinished(finished.actionId(), KitActions.result(finished)));
+            }
+            answered();
+        }
+
+        @Override
+        public void onLog(FromHost.LogLine line) {
+            LOG.atLevel(line.level()).log("{}: {}", line.tag(), line.text());
+        }
+
+        @Override
+        public void onDied(String reason) {
+            var _ = self.thenAccept(client -> KitHosts.this.died(client, reason));
+        }
+    }
+
+    /** No resource has such a tag, so a fencing kit and a resource never wait for each other. */
+    public static String fencingTag(NodeId target) {
+        return "fence:" + target;
+    }
+}

@@ -1,0 +1,44 @@
+package io.genericark.node.execution;
+
+import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitVersion;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.kitclient.protocol.FromHost;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Combines the kit-host's list of kits with the pushes that were written, and reports both to the node. Thread-safe.
+ */
+public final class KitReporter {
+    private final Consumer<NodeEvent> events;
+    private @Nullable SortedMap<String, KitVersion> kits;
+    private SortedMap<String, Long> taken = new TreeMap<>();
+
+    public KitReporter(Consumer<NodeEvent> events) {
+        this.events = events;
+    }
+
+    public synchronized void ready(FromHost.Ready ready) {
+        var found = new TreeMap<String, KitVersion>();
+        ready.kits()
+                .forEach(k -> found.put(
+                        k.descriptor().name(), new KitVersion(k.descriptor().version(), k.hash())));
+        kits = found;
+        tell();
+    }
+
+    public synchronized void taken(SortedMap<String, Long> pushes) {
+        taken = new TreeMap<>(pushes);
+        tell();
+    }
+
+    /** Reports nothing before the kit-host has listed its kits. */
+    private void tell() {
+        if (kits != null) {
+            events.accept(new NodeEvent.KitsSeen(new KitReport(kits, taken)));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.genericark.node.execution;
+
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.resource.Action;
+import io.genericark.kitclient.protocol.FromHost;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Requests that the kit-host has not answered yet: orders of the core, which wait until they may be sent, and inspections and descriptions,
+ * which do not involve the core. Any thread may deliver answers; everything else is guarded by the lock of {@link KitHosts}.
+ */
+final class PendingRequests {
+    /** Counts down; actions of the core count up from 1. */
+    private final AtomicLong numbers = new AtomicLong(-1);
+
+    private final List<Waiting> waiting = new ArrayList<>();
+    private final Map<Long, Action> running = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<FromHost.Finished>> inspections = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<FromHost.Described>> descriptions = new ConcurrentHashMap<>();
+
+    private record Waiting(ActionOrder order, long sinceNanos) {
+        boolean isOverdue(long now) {
+            return now - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(order.timeoutMillis());
+        }
+    }
+
+    // ---- what is asked --------------------------------------------------------------------------------------------
+
+    void add(ActionOrder order, long now) {
+        waiting.add(new Waiting(order, now));
+    }
+
+    /** Orders that were not sent yet, oldest first. */
+    List<ActionOrder> waiting() {
+        return waiting.stream().map(Waiting::order).toList();
+    }
+
+    /** Removes and returns the orders that have waited longer than their timeout. */
+    List<ActionOrder> takeOverdue(long now) {
+        var overdue = waiting.stream()
+                .filter(w -> w.isOverdue(now))
+                .map(Waiting::order)
+                .toList();
+        waiting.removeIf(w -> w.isOverdue(now));
+        return overdue;
+    }
+
+    void handedOver(ActionOrder order) {
+        withdraw(order.actionId());
+        running.put(order.actionId(), order.action());
+    }
+
+    /** Withdraws an order that was not sent yet; false if it was. */
+    boolean withdraw(long actionId) {
+        return waiting.removeIf(w -> w.order().actionId() == actionId);
+    }
+
+    /** Registers an inspection and returns the number that its answer will carry. */
+    long inspection(CompletableFuture<FromHost.Finished> answer) {
+        var number = numbers.getAndDecrement();
+        inspections.put(number, answer);
+        return number;
+    }
+
+    /** Registers a request for a kit's description and returns the number that its answer will carry. */
+    long description(CompletableFuture<FromHost.Described> answer) {
+        var number = numbers.getAndDecrement();
+        descriptions.put(number, answer);
+        return number;
+    }
+
+    // ---- what is answered -----------------------------------------------------------------------------------------
+
+    /** Takes the result of an action or an inspection; true if it was an action that the core still waits for. */
+    boolean finished(FromHost.Finished finished) {
+        var inspection = inspections.remove(finished.actionId());
+        if (inspection != null) {
+            inspection.complete(finished);
+        }
+        return running.remove(finished.actionId()) != null;
+    }
+
+    void described(FromHost.Described described) {
+        var asked = descriptions.remove(described.number());
+        if (asked != null) {
+            asked.complete(described);
+        }
+    }
+
+    /** Fails everything that was sent, since no answer will come. */
+    void hostEnded(String reason) {
+        Stream.concat(inspections.values().stream(), descriptions.values().stream())
+                .forEach(answer -> answer.completeExceptionally(new IOException(reason)));
+        inspections.clear();
+        descriptions.clear();
+        running.clear();
+    }
+
+    /** Drops all orders of the core. */
+    void forgetOrders() {
+        waiting.clear();
+        running.clear();
+    }
+
+    // ---- what the kit-host is at ----------------------------------------------------------------------------------
+
+    boolean isAtNothing() {
+        return running.isEmpty() && inspections.isEmpty() && descriptions.isEmpty();
+    }
+
+    /** Whether something other than checks is running, which may take longer. */
+    boolean isAtMoreThanChecks() {
+        return !inspections.isEmpty() || running.values().stream().anyMatch(action -> action != Action.QUICK_CHECK);
+    }
+}

@@ -1,0 +1,54 @@
+package io.genericark.node.execution;
+
+import io.genericark.node.common.NodeSettings;
+import io.genericark.release.ReleaseFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The location of a node's release steps: in its state directory, which no clean-up job touches, in a subdirectory for the current boot of
+ * the machine. After a reboot nothing is running any more, and a file that a power failure has damaged must not keep the node from
+ * starting.
+ */
+public final class ReleaseDirectory {
+    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private ReleaseDirectory() {}
+
+    static Path of(NodeSettings settings) {
+        try {
+            return all(settings).resolve(Files.readString(BOOT).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the boot id of this machine: " + e, e);
+        }
+    }
+
+    private static Path all(NodeSettings settings) {
+        return settings.stateDir().resolve("release");
+    }
+
+    /** Moves steps that an older version left in the run directory, and removes those of earlier boots. */
+    public static void prepare(NodeSettings settings) throws IOException {
+        Path now = of(settings);
+        new ReleaseFiles(now).adopt(settings.runDir().resolve("letgo"));
+        try (var boots = Files.list(all(settings))) {
+            for (Path boot : boots.filter(each -> !each.equals(now)).toList()) {
+                delete(boot);
+            }
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        List<Path> files;
+        try (var all = Files.walk(directory)) {
+            files = all.sorted(Comparator.reverseOrder()).toList();
+        }
+        for (Path file : files) {
+            Files.deleteIfExists(file);
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.genericark.node.kits;
+
+import io.genericark.core.kit.PushRules;
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.kit.PushedKit;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reads kits to push from the scripts directory, and writes pushed kits to it. Follows no symbolic link inside it, and never leaves it. A
+ * file is replaced atomically: a reader sees the old one or the new one. Blocks on the disk; for one thread.
+ */
+public final class ScriptsDirectory {
+    private static final List<String> LANGUAGES = List.of(".*\\.m?js", ".*\\.py");
+    private static final String UNFINISHED = ".ark-push-";
+
+    private final Path root;
+    private final List<Path> secrets;
+
+    /** @param secrets files and directories that are never read, in case they are among the scripts */
+    public ScriptsDirectory(Path root, Path... secrets) {
+        this.root = root.toAbsolutePath().normalize();
+        this.secrets = Arrays.stream(secrets)
+                .map(path -> path.toAbsolutePath().normalize())
+                .toList();
+    }
+
+    /** True for the source of a script kit, which is not a jar. */
+    public boolean contains(Path source) {
+        var path = source.toAbsolutePath().normalize();
+        return path.startsWith(root) && !path.equals(root);
+    }
+
+    /**
+     * The files of a kit and of the given helpers.
+     *
+     * @param source the kit's file or directory
+     * @param helpers files or directories, relative to the scripts directory
+     * @throws IOException when one is outside, a symbolic link, or cannot be read; the message is for the operator
+     */
+    public List<PushedFile> read(Path source, Collection<String> helpers) throws IOException {
+        var files = new ArrayList<PushedFile>();
+        collect(source.toAbsolutePath().normalize(), files);
+        for (var helper : helpers) {
+            collect(root.resolve(helper).normalize(), files);
+        }
+        return files.stream().distinct().toList();
+    }
+
+    /**
+     * What a kit's hash covers in addition to its own file: the files of its language that are not kits, because it may import them. A kit
+     * that is a directory has everything in it.
+     *
+     * @param kits the files and directories that are kits
+     */
+    public List<String> helpers(Path source, Collection<Path> kits) throws IOException {
+        var name = String.valueOf(source.getFileName());
+        var language = LANGUAGES.stream().filter(l -> name.matches(l)).findFirst();
+        if (language.isEmpty() || Files.isDirectory(source)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .map(root::relativize)
+                    .filter(file -> String.valueOf(file.getFileName()).matches(language.get()))
+                    .filter(file -> !kits.contains(root.resolve(file.getName(0))))
+                    .map(Path::toString)
+                    .filter(file -> Arrays.stream(file.split("/", -1)).noneMatch(ScriptsDirectory::isLeftover))
+                    .filter(file -> !isSecret(root.resolve(file)))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private void collect(Path path, List<PushedFile> into) throws IOException {
+        if (!path.startsWith(root) || path.equals(root)) {
+            throw new IOException(path + " is not in " + root + "; only files from there can be pushed");
+        }
+        if (isSecret(path)) {
+            throw new IOException(path + " is or holds a secret, which stays on this node");
+        }
+        requireNoLink(path);
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (var entry : entries(path)) {
+                if (!isSecret(entry)) {
+                    collect(entry, into);
+                }
+            }
+        } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            into.add(file(path));
+        } else {
+            throw new IOException(
+                    path + (Files.exists(path) ? " is neither a file nor a directory" : " does not exist"));
+        }
+    }
+
+    private boolean isSecret(Path path) {
+        return secrets.stream().anyMatch(path::startsWith);
+    }
+
+    /** The entries, without what editors and interpreters leave there. */
+    private static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.filter(p -> !isLeftover(String.valueOf(p.getFileName())))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static boolean isLeftover(String name) {
+        return name.startsWith(".") || name.endsWith("~") || name.equals("__pycache__");
+    }
+
+    private PushedFile file(Path path) throws IOException {
+        if (Files.size(path) > PushRules.LARGEST_KIT) {
+            throw new IOException(path + " has " + Files.size(path) + " bytes; at most " + PushRules.LARGEST_KIT
+                    + " can be pushed. Next: copy it to the other nodes yourself");
+        }
+        return new PushedFile(
+                root.relativize(path).toString(),
+                Files.isExecutable(path) ? PushedFile.Mode.EXECUTABLE : PushedFile.Mode.PLAIN,
+                Base64.getEncoder().encodeToString(Files.readAllBytes(path)));
+    }
+
+    /**
+     * Writes the files of a pushed kit where they differ. Repeatable.
+     *
+     * @throws IOException when something is in the way; files before that one are written
+     */
+    public void write(PushedKit kit) throws IOException {
+        var problem = PushRules.problem(kit.name(), kit.files());
+        if (problem != null) {
+            throw new IOException(problem.text());
+        }
+        for (var file : kit.files()) {
+            write(file);
+        }
+    }
+
+    private void write(PushedFile file) throws IOException {
+        var target = inside(file.path());
+        var content = decode(file);
+        makeDirectories(Objects.requireNonNull(target.getParent()));
+        if (isSecret(target)) {
+            throw new IOException(target + " is a secret of this node, and no kit replaces it");
+        }
+        requireNoLink(target);
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
+                && !Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(target + " is in the way: it is not a file. Move it away");
+        }
+        if (isSame(target, file.mode(), content)) {
+            return;
+        }
+        var unfinished = target.resolveSibling(UNFINISHED + target.getFileName());
+        Files.deleteIfExists(unfinished);
+        try {
+            writeForced(unfinished, content);
+            Files.setPosixFilePermissions(
+                    unfinished,
+                    PosixFilePermissions.fromString(
+                            switch (file.mode()) {
+                                case EXECUTABLE -> "rwxr-xr-x";
+                                case PLAIN -> "rw-r--r--";
+                            }));
+            Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    private static byte[] decode(PushedFile file) throws IOException {
+        try {
+            return Base64.getDecoder().decode(file.content());
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the content of " + file.path() + " in the cluster's state is damaged", e);
+        }
+    }
+
+    private static boolean isSame(Path target, PushedFile.Mode mode, byte[] content) throws IOException {
+        return Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)
+                && Files.isExecutable(target) == (mode == PushedFile.Mode.EXECUTABLE)
+                && Files.size(target) == content.length
+                && Arrays.equals(Files.readAllBytes(target), content);
+    }
+
+    private static void writeForced(Path path, byte[] content) throws IOException {
+        try (var channel = FileChannel.open(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
+            for (var bytes = ByteBuffer.wrap(content); bytes.hasRemaining(); ) {
+                channel.write(bytes);
+            }
+            channel.force(true);
+        }
+    }
+
+    /** Deletes files of an earlier push; anything else is left alone. */
+    void delete(Collection<String> paths) throws IOException {
+        for (var path : paths) {
+            var target = inside(path);
+            requireNoLink(target);
+            if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(target);
+            }
+        }
+    }
+
+    private Path inside(String path) throws IOException {
+        var target = root.resolve(path).normalize();
+        if (!target.startsWith(root) || target.equals(root)) {
+            throw new IOException("'" + path + "' is outside " + root);
+        }
+        return target;
+    }
+
+    private void makeDirectories(Path directory) throws IOException {
+        if (directory.equals(root)) {
+            Files.createDirectories(root);
+        } else if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            makeDirectories(Objects.requireNonNull(directory.getParent()));
+            requireNoLink(directory);
+            Files.createDirectory(directory);
+        }
+    }
+
+    /** The scripts directory itself may be a link; nothing inside it may, or a kit would be written elsewhere. */
+    private void requireNoLink(Path path) throws IOException {
+        for (var at = path; !at.equals(root); at = Objects.requireNonNull(at.getParent())) {
+            if (Files.isSymbolicLink(at)) {
+                throw new IOException(at + " is a symbolic link; pushed kits must be regular files in " + root);
+            }
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.genericark.node.kits;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.kitclient.protocol.FromHost;
+import java.util.List;
+
+/** Finds files among the kits whose names are not text, so that no resource and no command can name them. */
+public final class UnnamedFiles {
+    private static final char REPLACEMENT = '\uFFFD';
+
+    private UnnamedFiles() {}
+
+    public static List<Diagnostic> of(FromHost.Ready ready) {
+        return ready.refused().stream()
+                .filter(refused -> refused.file().indexOf(REPLACEMENT) >= 0)
+                .map(refused -> Diagnostic.warning(
+                        refused.file() + " is ignored",
+                        "its name is not valid in this node's encoding",
+                        "rename it; ark kit list shows the command"))
+                .toList();
+    }
+}

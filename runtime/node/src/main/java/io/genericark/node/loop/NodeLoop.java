@@ -1,0 +1,188 @@
+package io.genericark.node.loop;
+
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.Severity;
+import io.genericark.core.command.Command;
+import io.genericark.core.node.Backlog;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeMachine;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.ReportBatches;
+import io.genericark.core.node.StepResult;
+import io.genericark.node.common.Ports;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one thread of a node that decides and acts: event in, step, effects out, in order.
+ *
+ * <p>{@link #post} may be called from any thread and never blocks. A step that breaks an invariant stops the node, because its state can no
+ * longer be trusted. The guard releases everything in any case.
+ */
+public final class NodeLoop {
+    /** A loop that wakes later than this logs a warning: it explains what follows. */
+    private static final long STANDSTILL_MILLIS = 1_000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final int BATCH_LEVEL = FormatLevels.of(new Command.Batch(List.of()));
+
+    private final ClockLead clockLead;
+    private final Ports.Clocks clocks;
+    private final Ports.Paths paths;
+    private final Ports.Log log;
+    private final Ports.Store store;
+    private final Ports.Hands hands;
+    private final Ports.Host host;
+    private final LinkedBlockingQueue<NodeEvent> events = new LinkedBlockingQueue<>();
+    private final Queue<NodeEvent> backlog = new ArrayDeque<>();
+    private volatile NodeView view;
+    private long wakeAtNanos;
+    private long wokeNanos;
+    private volatile State state = State.RUNNING;
+
+    private enum State {
+        RUNNING,
+        ENDING
+    }
+
+    /**
+     * Takes the first step on the caller's thread; {@link #run} continues from there.
+     *
+     * @param jumpMillis if the wall clock gains more than this on the monotonic clock between two wakes, the machine was paused and must
+     *     release everything. A shorter pause shortens the lease by the same amount
+     */
+    public NodeLoop(
+            StepResult started,
+            long jumpMillis,
+            Ports.Clocks clocks,
+            Ports.Paths paths,
+            Ports.Log log,
+            Ports.Store store,
+            Ports.Hands hands,
+            Ports.Host host) {
+        this.clockLead = new ClockLead(jumpMillis, clocks);
+        this.clocks = clocks;
+        this.paths = paths;
+        this.log = log;
+        this.store = store;
+        this.hands = hands;
+        this.host = host;
+        this.view = started.view();
+        take(started);
+    }
+
+    /** Queues an event. */
+    public void post(NodeEvent event) {
+        events.add(event);
+    }
+
+    /** The node's current state; an immutable snapshot, for views. */
+    public NodeView view() {
+        return view;
+    }
+
+    /** Ends {@link #run} after the current step, without releasing anything: the guard does that. */
+    public void end() {
+        state = State.ENDING;
+        post(new NodeEvent.Woke());
+    }
+
+    /** Processes events until {@link #end}. */
+    public void run() {
+        wokeNanos = clocks.bootNanos();
+        try {
+            while (state == State.RUNNING) {
+                step(nextEvent());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error broken) {
+            host.halt("the node's main loop failed (" + broken + "); this is a bug, please report it with the log");
+            throw broken;
+        }
+    }
+
+    /** A pause may begin during a step as well as during the wait, so it is measured from one wake to the next. */
+    private NodeEvent nextEvent() throws InterruptedException {
+        var now = clocks.bootNanos();
+        var wait = Math.max(wakeAtNanos, now) - now;
+        var event = poll(wait);
+        var woke = clocks.bootNanos();
+        var overslept = Math.max(0, woke - now - wait);
+        noteStandstill((now - wokeNanos + overslept) / NANOS_PER_MILLI);
+        wokeNanos = woke;
+        return event == null ? new NodeEvent.Woke() : event;
+    }
+
+    private @Nullable NodeEvent poll(long waitNanos) throws InterruptedException {
+        if (backlog.isEmpty()) {
+            var waiting = new ArrayList<NodeEvent>();
+            events.drainTo(waiting);
+            backlog.addAll(Backlog.merged(waiting));
+        }
+        return backlog.isEmpty() ? events.poll(waitNanos, TimeUnit.NANOSECONDS) : backlog.remove();
+    }
+
+    private void noteStandstill(long lateMillis) {
+        if (lateMillis > STANDSTILL_MILLIS) {
+            host.note(
+                    Severity.WARNING,
+                    "this node was paused for " + lateMillis + " ms: its process was stopped or swapped out, waited"
+                            + " for the disk, or got no CPU time");
+        }
+    }
+
+    private void step(NodeEvent event) {
+        clockLead.look().ifPresent(first -> take(NodeMachine.step(view, first, clocks.bootNanos())));
+        take(NodeMachine.step(view, event, clocks.bootNanos()));
+    }
+
+    private void take(StepResult next) {
+        view = next.view();
+        wakeAtNanos = next.wakeAtNanos();
+        var readsBatches = view.cluster().formatLevel() >= BATCH_LEVEL;
+        perform(readsBatches ? ReportBatches.of(next.effects(), ReportBatches.FEWEST) : next.effects());
+    }
+
+    private void perform(List<Effect> effects) {
+        for (var effect : effects) {
+            perform(effect);
+        }
+    }
+
+    private void perform(Effect effect) {
+        switch (effect) {
+            case Effect.SendHeartbeat e -> paths.sendHeartbeat(e.to(), e.incarnation(), e.round(), e.hearing());
+            case Effect.SendAck e ->
+                paths.sendAck(e.to(), view.incarnation(), e.toIncarnation(), e.round(), e.votersVersion());
+            case Effect.SendNack e -> paths.sendNack(e.to(), e.toIncarnation(), e.round(), e.reason());
+            case Effect.Propose e -> log.propose(e.command());
+            case Effect.ProposeGuarded e -> {
+                if (hands.isGuarded()) {
+                    log.propose(e.command());
+                }
+            }
+            case Effect.LeaveRunning e -> hands.leaveRunning(e.index());
+            case Effect.ExtendLease e -> hands.leaseUntil(e.untilNanos());
+            case Effect.LetGo e -> hands.letGo(e.number(), e.why());
+            case Effect.StartAction e -> hands.start(e.order());
+            case Effect.CancelAction e -> hands.cancel(e.actionId());
+            case Effect.ReplaceKitHost e -> hands.replaceKitHost(e.why());
+            case Effect.ForceRemove e -> hands.forceRemove(e.tag(), e.why());
+            case Effect.ForgetRelease e -> hands.forgetRelease(e.tag());
+            case Effect.TakeIncarnation e -> host.takeIncarnation(e.atLeast());
+            case Effect.ReadStore e -> store.read(e.store());
+            case Effect.WriteStore e -> store.write(e.store(), e.vote(), e.over());
+            case Effect.Fence e -> hands.fence(e.orders());
+            case Effect.Halt e -> host.halt(e.why());
+            case Effect.Stop e -> host.stopped();
+            case Effect.Note e -> host.note(e.severity(), e.text());
+        }
+    }
+}

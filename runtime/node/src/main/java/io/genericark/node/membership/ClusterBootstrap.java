@@ -1,0 +1,384 @@
+package io.genericark.node.membership;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.consensus.ConsensusSettings;
+import io.genericark.consensus.PassiveVoter;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeChange;
+import io.genericark.durable.FormationFile;
+import io.genericark.durable.LogOwnership;
+import io.genericark.heartbeat.Datagram;
+import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Standing;
+import io.genericark.node.common.ConsensusLog;
+import io.genericark.node.common.MemberAddresses;
+import io.genericark.node.common.NodeExit;
+import io.genericark.node.common.NodeProblems;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.ReplicatedState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds this node's consensus log: joins an existing one, or forms a new one together with all other nodes. Nodes greet each other as long
+ * as they run, so that a lost disk or an old copy of one is noticed at any time.
+ *
+ * <p>May be called by any thread; all work is done on one thread of its own.
+ */
+public final class ClusterBootstrap implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
+    private static final long EVERY_MILLIS = 200;
+    private static final long WHEN_FORMED_MILLIS = 1_000;
+    /** Running peers answer within milliseconds; missing ones must not delay a restart. */
+    private static final long PEERS_KNOWN_WITHIN_MILLIS = 500;
+
+    private final NodeSettings settings;
+    private final SortedSet<NodeId> founders;
+    private final OwnIncarnations incarnations;
+    private final FormationFile file;
+    private final Surroundings surroundings;
+    private final Greetings greetings = new Greetings();
+    private final SavedAddresses addresses = new SavedAddresses(Thread::startVirtualThread);
+    private final VoterRepair repair = new VoterRepair(this::passSoon);
+    private final Greeter greeter;
+    private final FirstCommand firstCommand;
+    private final Optional<FoundingStore> founding;
+    private Optional<Diagnostic> mismatch = Optional.empty();
+    private final CountDownLatch peersKnown = new CountDownLatch(1);
+    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("forming").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private LogOwnership own;
+    /** For the thread that applies the log. */
+    private NodeChange.@Nullable Step lastStep;
+
+    /**
+     * What the bootstrap uses.
+     *
+     * @param begin joins consensus; blocks
+     * @param end stops this node
+     */
+    public record Surroundings(
+            ReplicatedState keeper,
+            ConsensusLog log,
+            NodeStore store,
+            PeerVersions versions,
+            NodeProblems problems,
+            LongSupplier bootNanos,
+            Beginning begin,
+            BiConsumer<NodeExit.Kind, String> end) {}
+
+    /** Joins the consensus on one log. */
+    public interface Beginning {
+        void begin(UUID formation, LogOwnership own) throws IOException;
+    }
+
+    public ClusterBootstrap(
+            NodeSettings settings, OwnIncarnations incarnations, FormationFile file, Surroundings surroundings)
+            throws IOException {
+        this.settings = settings;
+        this.founders = new TreeSet<>(settings.members().keySet());
+        this.incarnations = incarnations;
+        this.file = file;
+        this.surroundings = surroundings;
+        this.own = read();
+        this.greeter = new Greeter(settings, incarnations, surroundings.keeper(), surroundings.log(), repair);
+        this.firstCommand =
+                new FirstCommand(settings, surroundings.keeper(), surroundings.log(), surroundings.versions(), timer);
+        this.founding = settings.store()
+                .map(address -> new FoundingStore(
+                        settings.self(),
+                        founders,
+                        () -> NodeStore.open(address),
+                        settings.keys(),
+                        surroundings.bootNanos(),
+                        Thread::startVirtualThread));
+    }
+
+    /** A node that has a store derives other formations than one that has none, so that they never share a log. */
+    private String founded() {
+        return settings.cluster() + (founding.isPresent() ? " with a store" : "");
+    }
+
+    private LogOwnership read() throws IOException {
+        return file.read(ConsensusSettings.groupNamed(settings.cluster()));
+    }
+
+    /**
+     * Starts with this node's log, if it has one, after giving peers time to report that it is an old copy; then runs on its own thread.
+     */
+    public void start(BiConsumer<String, Datagram> paths) throws IOException {
+        timer.execute(() -> {
+            greeter.over(paths);
+            greeter.greet(own, heard());
+        });
+        if (inTurn(() -> own.hasLog()) && founders.size() > 1) {
+            awaitPeers();
+        }
+        inTurn(() -> {
+            begin();
+            return own;
+        });
+        timer.execute(this::passAndAgain);
+    }
+
+    private void awaitPeers() {
+        try {
+            if (!peersKnown.await(PEERS_KNOWN_WITHIN_MILLIS, TimeUnit.MILLISECONDS)) {
+                LOG.info("no peer that knows the cluster has answered yet; continuing with this node's log");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private <T> T inTurn(Callable<T> work) throws IOException {
+        try {
+            return timer.submit(work).get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
+            }
+            throw new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the node is stopping", e);
+        }
+    }
+
+    private void begin() throws IOException {
+        var formation = own.formation();
+        if (formation != null && surroundings.log().consensus().isEmpty()) {
+            surroundings.begin().begin(formation.id(), own);
+            LOG.info("{} joined the log of formation {}", settings.self(), formation.id());
+        }
+    }
+
+    /** A peer's greeting has arrived. */
+    public void hear(Greeting greeting) {
+        timer.execute(() -> guarded(() -> {
+            var isNews = greetings.hear(greeting, surroundings.bootNanos().getAsLong());
+            checkOwnCopy(greeting);
+            if (greeting.standing() == Standing.WITH_LEADER
+                    || heard().size() == members().size() - 1) {
+                peersKnown.countDown();
+            }
+            if (isNews) {
+                pass();
+            }
+        }));
+    }
+
+    /** Detects an old copy: a peer knows an incarnation of this node that its state directory has no record of. */
+    private void checkOwnCopy(Greeting greeting) throws IOException {
+        var known = greeting.knownIncarnation();
+        var formation = own.formation();
+        if (incarnations.covers(known)) {
+            return;
+        }
+        if (formation == null) {
+            incarnations.writeOff(known);
+        } else if (formation.id().equals(greeting.formation())) {
+            var why = greeting.from() + " knows incarnation " + known + " of this node, but " + settings.stateDir()
+                    + " has no record of it: the directory is an old copy, or another machine uses this node's name."
+                    + " This node discards its log and does not vote until the others add it again";
+            file.forget();
+            incarnations.writeOff(known);
+            if (surroundings.log().consensus().isPresent()) {
+                // it keeps its log until it has stopped: only the next start may join one again
+                surroundings.end().accept(NodeExit.Kind.STATE_DISCARDED, why);
+            } else {
+                LOG.error("{}", why);
+                own = read();
+            }
+        }
+    }
+
+    /** The next step of a change of nodes begins at once: until it is done, a stopped node may count against quorum. */
+    public void follow(ClusterState state) {
+        var change = state.reconfiguration().nodes();
+        var step = change == null ? null : change.next(state);
+        if (step != null && step != lastStep) {
+            passSoon();
+        }
+        lastStep = step;
+    }
+
+    private void passSoon() {
+        timer.execute(() -> guarded(this::pass));
+    }
+
+    private void passAndAgain() {
+        guarded(this::pass);
+        var _ = timer.schedule(
+                this::passAndAgain,
+                surroundings.keeper().state().isFormed() ? WHEN_FORMED_MILLIS : EVERY_MILLIS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private void guarded(Step step) {
+        try {
+            step.run();
+        } catch (IOException e) {
+            halt(e);
+        } catch (RuntimeException e) {
+            LOG.error("unexpected error; please report it with the log", e);
+            halt(e);
+        }
+    }
+
+    private void halt(Exception cause) {
+        surroundings
+                .end()
+                .accept(NodeExit.Kind.HALTED, "this node cannot join the cluster's log: " + cause.getMessage());
+    }
+
+    private void pass() throws IOException {
+        greeter.greet(own, heardFromAll());
+        var formation = own.formation();
+        if (formation == null) {
+            var entrance = Bootstrap.entrance(founded(), settings.self(), own.nonce(), founders, heard());
+            if (entrance.isPresent() && mayEnter(entrance.get())) {
+                enter(entrance.get());
+            }
+        } else if (surroundings.log().consensus().isPresent()) {
+            var store = Optional.ofNullable(own.store());
+            if (store.isEmpty()
+                    || StoreChanger.hasFollowed(surroundings.log().view(), PassiveVoter.named(formation.id()))) {
+                firstCommand.pass(formation.founders().size() < founders.size(), store);
+            }
+            surroundings.log().consensus().ifPresent(c -> {
+                var state = surroundings.keeper().state();
+                surroundings.store().follow(c, state, surroundings.log()::propose);
+                addresses.pass(c::takeSnapshot, state);
+                var group = NodeChanger.consensusGroup(state);
+                repair.pass(c, formation.id(), group, heard(), g -> greeter.isLost(formation, g));
+                c.voters()
+                        .committed()
+                        .flatMap(voters -> NodeChanger.next(state, voters))
+                        .ifPresent(surroundings.log()::propose);
+                StoreChanger.voters(state, formation.id()).ifPresent(wanted -> repair.passStore(c, wanted));
+                StoreChanger.next(state, surroundings.log().view()).ifPresent(surroundings.log()::propose);
+            });
+            recordStore(surroundings.keeper().state());
+        }
+        surroundings.problems().report("formation", problems());
+    }
+
+    /** At its next start, this node needs the store that votes now before it can read the log. */
+    private void recordStore(ClusterState state) throws IOException {
+        var next = NodeStore.recorded(own, state);
+        if (!next.equals(own)) {
+            own = file.changeStore(next);
+        }
+    }
+
+    /** With a store, only after both founders have found it. */
+    private boolean mayEnter(Bootstrap.Entrance entrance) {
+        if (founding.isEmpty()) {
+            return true;
+        }
+        if (!Bootstrap.isInvited(own.nonce(), heard())) {
+            return founding.get().isFound(entrance.formation().id());
+        }
+        var isOther = entrance.entry() == LogOwnership.Entry.FOUNDER
+                && entrance.formation().founders().isEmpty();
+        mismatch = isOther ? Optional.of(founding.get().withoutStore()) : Optional.empty();
+        return !isOther;
+    }
+
+    private void enter(Bootstrap.Entrance entrance) throws IOException {
+        var before = settings.store()
+                .map(address -> own.withStore(address.location()))
+                .orElse(own);
+        own = file.enter(before, entrance.formation(), entrance.entry());
+        if (entrance.entry() == LogOwnership.Entry.FOUNDER) {
+            greeter.greet(own, heard());
+        }
+        begin();
+        // the leader now starts to add this node, and would lose seconds if the log were not open yet
+        greeter.greet(own, heard());
+    }
+
+    /** Forms a new cluster of the nodes that are running and empty, whatever state the others have. Blocks. */
+    public AdminReply formNew(String by) throws IOException {
+        return inTurn(() -> {
+            var refusal = Bootstrap.refusal(settings.self(), greeter.standing(own), founders, heard());
+            if (refusal.isPresent()) {
+                return new AdminReply.Failed(AdminReply.Failure.REFUSED, refusal.get());
+            }
+            if (founding.isPresent()) {
+                return new AdminReply.Failed(
+                        AdminReply.Failure.REFUSED,
+                        "a cluster with a store forms by itself as soon as both nodes have found the store. Next: ark"
+                                + " status");
+            }
+            LOG.warn("{} is forming a new cluster; the state of the old one is lost", by);
+            enter(Bootstrap.founded(settings.cluster(), settings.self(), own.nonce(), founders, heard()));
+            return new AdminReply.ClusterFormed("forming a new cluster. Next: ark status");
+        });
+    }
+
+    /** The greetings of peers. A member hears others, too, and only answers them. */
+    private SortedMap<NodeId, Greeting> heard() {
+        var heard = heardFromAll();
+        if (surroundings.keeper().state().nodes().containsKey(settings.self())) {
+            heard.keySet().retainAll(members());
+        }
+        return heard;
+    }
+
+    private SortedMap<NodeId, Greeting> heardFromAll() {
+        return greetings.valid(surroundings.bootNanos().getAsLong());
+    }
+
+    /** As the cluster's state says; until that is known, as the configuration says. */
+    private SortedSet<NodeId> members() {
+        var state = surroundings.keeper().state();
+        return state.isFormed() ? MemberAddresses.members(state) : founders;
+    }
+
+    private List<Diagnostic> problems() {
+        var formation = own.formation();
+        var all = new ArrayList<>(new FormationProblems(
+                        settings.self(),
+                        formation == null ? Greeting.NONE : formation.id(),
+                        greeter.standing(own),
+                        members(),
+                        heard(),
+                        own.store() == null ? 0 : 1)
+                .all());
+        if (formation == null && all.isEmpty()) {
+            founding.ifPresent(store -> all.addAll(mismatch.isPresent() ? List.of(mismatch.get()) : store.problems()));
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,99 @@
+package io.genericark.node.membership;
+
+import io.genericark.codec.FormatLevels;
+import io.genericark.codec.SubmitResult;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.StoreTiming;
+import io.genericark.node.common.ConsensusLog;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.ReplicatedState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits the first command of a new log, which forms the cluster, and then the one that makes its store a voter. Every node submits them
+ * until they are applied; the first one wins and the others are rejected. For one thread.
+ */
+final class FirstCommand {
+    /** Whoever forms the cluster must know it, and the first election may take long. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** Later, a cluster without a store has none because an operator has removed it. */
+    private static final long FORMED = 1;
+
+    private final NodeSettings settings;
+    private final ReplicatedState keeper;
+    private final ConsensusLog log;
+    private final PeerVersions versions;
+    private final Executor own;
+    private boolean asked;
+
+    /** @param own the thread that this object belongs to */
+    FirstCommand(NodeSettings settings, ReplicatedState keeper, ConsensusLog log, PeerVersions versions, Executor own) {
+        this.settings = settings;
+        this.keeper = keeper;
+        this.log = log;
+        this.versions = versions;
+        this.own = own;
+    }
+
+    /**
+     * @param replaces whether an earlier formation was given up. Its epochs may be unknown here, but there was less than one per second:
+     *     a service that has seen one as a fencing token must accept those of the new cluster.
+     * @param store the store that votes in this log
+     */
+    void pass(boolean replaces, Optional<String> store) {
+        if (!keeper.state().isFormed()) {
+            var epoch = replaces ? Instant.now().getEpochSecond() : 0;
+            // perhaps the log is an old one that was not read yet: every node of it must be able to read this
+            var oldest = ClusterState.FIRST_FORMAT_LEVEL;
+            submit(
+                    new Command.Form(settings.cluster(), settings.timing(), settings.members(), epoch, oldest),
+                    outcome -> formed(outcome, store));
+        } else {
+            addStore(store);
+        }
+    }
+
+    /** A cluster that was formed just now has the newest format that all its nodes read. */
+    private void formed(@Nullable SubmitResult outcome, Optional<String> store) {
+        var others = new TreeSet<>(settings.members().keySet());
+        others.remove(settings.self());
+        var level = versions.commonFormatLevel(others);
+        if (outcome instanceof SubmitResult.Accepted && level > FormatLevels.OLDEST) {
+            submit(new Command.FinishUpgrade(level, new TreeSet<>()), raised -> addStore(store));
+        } else {
+            addStore(store);
+        }
+    }
+
+    private void addStore(Optional<String> store) {
+        var state = keeper.state();
+        if (store.isPresent() && state.votersVersion() == FORMED && state.store() == null) {
+            // both nodes read the newest format: the oldest version has no stores
+            submit(
+                    state.formatLevel() < FormatLevels.NEWEST
+                            ? new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>())
+                            : new Command.AddStore(store.get(), StoreTiming.DEFAULT),
+                    outcome -> {});
+        }
+    }
+
+    private void submit(Command command, Consumer<@Nullable SubmitResult> next) {
+        if (!asked) {
+            asked = true;
+            var _ = log.submit(command, settings.self().value(), PATIENCE)
+                    .whenCompleteAsync(
+                            (outcome, error) -> {
+                                asked = false;
+                                next.accept(outcome);
+                            },
+                            own);
+        }
+    }
+}

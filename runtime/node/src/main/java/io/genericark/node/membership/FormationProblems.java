@@ -1,0 +1,122 @@
+package io.genericark.node.membership;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Standing;
+import io.genericark.heartbeat.Datagram.Welcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Why there is no cluster, or not a single one of all nodes, and what to do about it. Pure.
+ *
+ * @param own the formation whose log this node has; {@link Greeting#NONE} when it is empty
+ * @param standing of this node itself
+ * @param otherVotes votes in the log that do not come from nodes
+ */
+record FormationProblems(
+        NodeId self,
+        UUID own,
+        Standing standing,
+        SortedSet<NodeId> members,
+        SortedMap<NodeId, Greeting> heard,
+        int otherVotes) {
+
+    List<Diagnostic> all() {
+        var refusing = heard.values().stream()
+                .filter(g -> g.welcome() == Welcome.NOT_A_NODE)
+                .findFirst();
+        if (refusing.isPresent() && standing != Standing.WITH_LEADER) {
+            return List.of(notANode(refusing.get().from()));
+        }
+        var problems = new ArrayList<Diagnostic>();
+        if (standing == Standing.EMPTY && anyLeads()) {
+            problems.add(Diagnostic.warning(
+                    "the state directory is empty",
+                    "this node does not vote until the others add it again, which they do automatically",
+                    "ark events"));
+        } else if (standing != Standing.WITH_LEADER) {
+            noLeader(problems);
+        }
+        var others = heard.values().stream()
+                .filter(g -> !own.equals(Greeting.NONE) && g.standing() != Standing.EMPTY)
+                .filter(g -> !g.formation().equals(own))
+                .map(g -> new NodeId(g.from()))
+                .toList();
+        if (!others.isEmpty()) {
+            problems.add(Diagnostic.error(
+                    names(others) + " and " + self + " belong to different formations of this cluster",
+                    "their resources differ, and they never form one cluster",
+                    "keep one of them; on each node of the other: stop ark, move state-dir away, start ark"));
+        }
+        return problems;
+    }
+
+    private Diagnostic notANode(String member) {
+        var add = "on " + member + ": ark node add " + self + " ADDRESS";
+        return standing == Standing.EMPTY
+                ? Diagnostic.warning(
+                        "this node is not part of the cluster yet", member + " knows no node named " + self, add)
+                : Diagnostic.error(
+                        "this node is not part of the cluster any more",
+                        member + " knows no node named " + self + ", because an operator has removed it",
+                        "stop ark here. To add this machine again, delete its state-dir, start ark, and " + add);
+    }
+
+    private boolean anyLeads() {
+        return heard.values().stream().anyMatch(g -> g.standing() == Standing.WITH_LEADER);
+    }
+
+    private void noLeader(List<Diagnostic> problems) {
+        var silent = new TreeSet<>(members);
+        silent.remove(self);
+        silent.removeAll(heard.keySet());
+        var empty = having(Standing.EMPTY);
+        var whole = new TreeSet<>(members);
+        whole.removeAll(silent);
+        whole.removeAll(empty);
+        var lostMajority = whole.size() + silent.size() + otherVotes < (members.size() + otherVotes) / 2 + 1;
+        if (!whole.isEmpty() && lostMajority) {
+            problems.add(Diagnostic.error(
+                    "a majority of the nodes has lost its state",
+                    names(empty) + " lost the cluster's log; " + names(whole) + " alone cannot know what was decided",
+                    "restore the state directories of " + names(empty) + "; if they are lost for good, on "
+                            + empty.first() + ": ark cluster form --new"));
+        } else if (!silent.isEmpty() && (whole.isEmpty() || !empty.isEmpty())) {
+            problems.add(Diagnostic.error(
+                    whole.isEmpty() ? "there is no cluster yet" : "the cluster cannot continue",
+                    names(silent) + (silent.size() == 1 ? " is" : " are") + " not responding"
+                            + (whole.isEmpty()
+                                    ? "; a new cluster forms once all of its nodes are running"
+                                    : "; " + names(empty) + (empty.size() == 1 ? " has" : " have")
+                                            + " an empty state directory and cannot vote"),
+                    "start ark agent on " + names(silent)
+                            + "; if it runs, compare cluster.name and cluster.key-file and open its UDP port; if it is gone for good, on "
+                            + empty.first() + ": ark cluster form --new"));
+        }
+    }
+
+    private SortedSet<NodeId> having(Standing wanted) {
+        var found = new TreeSet<NodeId>();
+        heard.forEach((peer, greeting) -> {
+            if (greeting.standing() == wanted) {
+                found.add(peer);
+            }
+        });
+        if (standing == wanted) {
+            found.add(self);
+        }
+        return found;
+    }
+
+    private static String names(Collection<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,56 @@
+package io.genericark.node.membership;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterState;
+import io.genericark.node.common.MemberAddresses;
+import io.genericark.node.common.NodeSettings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Compares the cluster's members and their addresses with this node's configuration. */
+public final class MembersInForce {
+    private MembersInForce() {}
+
+    public static List<Diagnostic> problems(NodeSettings settings, ClusterState state) {
+        if (!state.isFormed()) {
+            return List.of();
+        }
+        var problems = new ArrayList<Diagnostic>();
+        var self = settings.self();
+        var configured = new TreeSet<>(settings.members().keySet());
+        var reached = MemberAddresses.inForce(settings, state);
+        var contacts = new TreeSet<>(configured);
+        contacts.retainAll(state.voters());
+        contacts.remove(self);
+        var finds = reached.keySet().containsAll(state.voters())
+                && (!contacts.isEmpty() || state.nodes().size() == 1);
+        // once the state has the addresses, the file is needed for the first contact only
+        var same =
+                state.reconfiguration().addresses().isEmpty() ? state.voters().equals(configured) : finds;
+        if (!same) {
+            problems.add(Diagnostic.warning(
+                    "ark.nodes in the configuration differs from the cluster's members",
+                    "the cluster's members are " + words(state.voters()) + "; the configuration of " + self + " lists "
+                            + words(configured),
+                    "on " + self + ", list " + words(state.voters()) + " in ark.nodes"));
+        }
+        var own = MemberAddresses.configured(settings).get(self);
+        var theirs = state.reconfiguration().addresses().get(self);
+        if (own != null && theirs != null && !own.equals(theirs)) {
+            problems.add(Diagnostic.warning(
+                    "the other nodes use another address of this node",
+                    "they reach it at " + theirs + "; its configuration says " + own,
+                    "correct ark.nodes on " + self + " and restart ark there, or: ark node set " + self + " address="
+                            + String.join(",", own.paths()) + " consensus=" + own.consensus()));
+        }
+        return problems;
+    }
+
+    private static String words(Collection<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,382 @@
+package io.genericark.node.membership;
+
+import io.genericark.consensus.ConsensusSettings;
+import io.genericark.consensus.RatisConsensus;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.command.Command;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.StoreChange;
+import io.genericark.core.state.StoreVote;
+import io.genericark.durable.LogOwnership;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.Ports;
+import io.genericark.node.store.StoreKeeper;
+import io.genericark.node.store.StoreSettings;
+import io.genericark.store.ReadAnswer;
+import io.genericark.store.SharedObject;
+import io.genericark.store.StoreAnswer;
+import io.genericark.store.aws.AwsEnvironment;
+import io.genericark.store.objects.SharedObjects;
+import io.genericark.store.objects.StoreAddress;
+import io.genericark.store.objects.StoreAddressException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The third vote of a cluster of two nodes, as this node uses it: in the log, and for the node's loop. Thread-safe; waits for the object
+ * nowhere.
+ *
+ * <p>Does one read and one write of the loop at a time, and drops what is asked meanwhile: the core repeats what it still needs. While an
+ * operator gives the cluster another store, both are open.
+ */
+public final class NodeStore implements Ports.Store, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStore.class);
+    /** Four attempts within a lease of the profile {@code store}. */
+    private static final Duration ANSWER_WITHIN = Duration.ofMillis(2_800);
+    /** The name here of the store that the cluster was formed with. */
+    private static final String FIRST = "first";
+    /** The version of the voters before the first change. */
+    private static final long FORMED = 1;
+
+    private final NodeSettings settings;
+    private final LongSupplier bootNanos;
+    private final Consumer<NodeEvent> post;
+    private final AtomicBoolean reading = new AtomicBoolean();
+    private final AtomicBoolean writing = new AtomicBoolean();
+    private final AtomicBoolean working = new AtomicBoolean();
+    /**
+     * By their names. In the cluster's state, the store that it was formed with has the place where one of the nodes sees it as its id; the other
+     * node may see it elsewhere.
+     */
+    private final Map<String, StoreKeeper> keepers = new HashMap<>();
+
+    private final Map<String, UUID> names = new HashMap<>();
+
+    private volatile String firstId = "";
+    private volatile Set<String> remembered = Set.of();
+    private boolean closed;
+
+    /** @param post gets the answers to {@link #read} and {@link #write}, and every other confirmed write of this node */
+    public NodeStore(NodeSettings settings, LongSupplier bootNanos, Consumer<NodeEvent> post) {
+        this.settings = settings;
+        this.bootNanos = bootNanos;
+        this.post = post;
+    }
+
+    /** Opens the object without a request to it. */
+    static SharedObject open(StoreAddress address) {
+        return SharedObjects.open(address, AwsEnvironment::ofThisProcess, ANSWER_WITHIN);
+    }
+
+    /** Reads an address that does not come from the configuration file. */
+    static StoreAddress parse(String address) throws StoreAddressException {
+        return StoreAddress.parse(address, Path.of("/"));
+    }
+
+    // ---- the store that votes when the node starts ----------------------------------------------------------------
+
+    /**
+     * Adds the object to the voters of a log that has one.
+     *
+     * @throws IOException when the configuration does not name the object that the cluster was formed with; the message says what to do
+     */
+    public ConsensusSettings join(ConsensusSettings log, LogOwnership own) throws IOException {
+        var place = own.store();
+        if (place == null) {
+            return log;
+        }
+        var id = own.storeId();
+        return log.with(
+                id == null
+                        ? begin(FIRST, log.group(), configured(place)).voter()
+                        : begin(id.toString(), id, changed(place)).voter());
+    }
+
+    private StoreAddress configured(String formedWith) throws IOException {
+        var next = ". Next: in the configuration of " + settings.self() + ", set ark.store = \"" + formedWith + "\"";
+        var address = settings.store()
+                .orElseThrow(() -> new IOException(
+                        "the third vote of this cluster is " + formedWith + ", and ark.store is not set" + next));
+        if (!address.location().equals(formedWith)) {
+            throw new IOException("this cluster was formed with the store " + formedWith + ", and ark.store is "
+                    + address.location() + ", whose vote does not count" + next);
+        }
+        return address;
+    }
+
+    private StoreAddress changed(String address) throws IOException {
+        try {
+            return preferred(address);
+        } catch (StoreAddressException e) {
+            throw new IOException(e.problem().sentence(), e);
+        }
+    }
+
+    /** The configuration may name another way to the same place. */
+    private StoreAddress preferred(String address) throws StoreAddressException {
+        var parsed = parse(address);
+        return settings.store()
+                .filter(own -> own.location().equals(parsed.location()))
+                .orElse(parsed);
+    }
+
+    /** Under which name the store with this id is open. */
+    private static String key(String id) {
+        try {
+            return UUID.fromString(id).toString();
+        } catch (IllegalArgumentException e) {
+            return FIRST;
+        }
+    }
+
+    private synchronized StoreKeeper begin(String key, UUID name, StoreAddress address) {
+        var begun = new StoreKeeper(
+                open(address),
+                settings.keys(),
+                StoreSettings.of(name, settings.self()),
+                bootNanos,
+                written -> post.accept(event(key.equals(FIRST) ? firstId : key, written)));
+        keepers.put(key, begun);
+        names.put(key, name);
+        if (closed) {
+            begun.close();
+        }
+        return begun;
+    }
+
+    /** What this node must know about the store before it can read the log again. */
+    static LogOwnership recorded(LogOwnership own, ClusterState state) {
+        var voting = state.store();
+        if (voting != null && voting.address() != null) {
+            return own.withStore(voting.address(), UUID.fromString(voting.id()));
+        }
+        return voting == null && state.votersVersion() > FORMED ? own.withStore(null, null) : own;
+    }
+
+    // ---- changes of the store -------------------------------------------------------------------------------------
+
+    /**
+     * Opens the stores that the state names, answers an operator's question for a new one, and closes what is not used any more. To be called
+     * again and again.
+     */
+    void follow(RatisConsensus log, ClusterState state, Consumer<Command> propose) {
+        var named = new TreeSet<String>();
+        var voting = state.store();
+        if (voting != null) {
+            named.add(key(voting.id()));
+            if (voting.address() == null) {
+                firstId = voting.id();
+            } else {
+                var _ = use(log, voting.id(), voting.address());
+            }
+        }
+        var chosen = state.reconfiguration().store();
+        if (chosen != null) {
+            named.add(chosen.id());
+            var problem = use(log, chosen.id(), chosen.address());
+            if (!chosen.foundBy().contains(settings.self())) {
+                look(log, state, chosen, problem, propose);
+            }
+        }
+        if (state.votersVersion() > FORMED) {
+            closeAllBut(named);
+        }
+        remember(log, named);
+    }
+
+    /** Returns why the address cannot be used. */
+    private synchronized Optional<Diagnostic> use(RatisConsensus log, String id, String address) {
+        if (keepers.containsKey(id)) {
+            return Optional.empty();
+        }
+        try {
+            log.use(begin(id, UUID.fromString(id), preferred(address)).voter());
+            return Optional.empty();
+        } catch (StoreAddressException e) {
+            return Optional.of(e.problem());
+        }
+    }
+
+    private synchronized void closeAllBut(Set<String> named) {
+        keepers.entrySet().removeIf(open -> {
+            if (named.contains(open.getKey())) {
+                return false;
+            }
+            open.getValue().close();
+            return true;
+        });
+    }
+
+    /** Answers only when the question is on this node's disk: after a restart it may need the new store to read the log. */
+    private void look(
+            RatisConsensus log,
+            ClusterState state,
+            StoreChange chosen,
+            Optional<Diagnostic> problem,
+            Consumer<Command> propose) {
+        var self = state.nodes().get(settings.self());
+        var keeper = keeper(chosen.id());
+        if (self == null || !working.compareAndSet(false, true)) {
+            return;
+        }
+        Thread.ofVirtual().name("new store").start(() -> {
+            try {
+                var objection = problem.or(() -> keeper == null
+                        ? Optional.empty()
+                        : missing(chosen).or(() -> problem(keeper.read().join())));
+                log.takeSnapshot();
+                propose.accept(new Command.AnswerStore(
+                        settings.self(),
+                        self.incarnation(),
+                        chosen.id(),
+                        objection.map(Diagnostic::sentence).orElse("")));
+            } catch (IOException e) {
+                LOG.warn("The state of the cluster was not saved yet, retrying: {}", e.toString());
+            } finally {
+                working.set(false);
+            }
+        });
+    }
+
+    private Optional<Diagnostic> missing(StoreChange chosen) {
+        try (var object = open(preferred(chosen.address()))) {
+            return object.read() instanceof ReadAnswer.Missing
+                    ? Optional.of(Diagnostic.error(
+                            "the object that was made there is not visible on " + settings.self(),
+                            "both nodes must see the same place",
+                            "mount the same directory on both nodes, or name the same bucket and region"))
+                    : Optional.empty();
+        } catch (StoreAddressException e) {
+            return Optional.of(e.problem());
+        }
+    }
+
+    private static Optional<Diagnostic> problem(StoreAnswer answer) {
+        return switch (answer) {
+            case StoreAnswer.Seen _, StoreAnswer.Written _, StoreAnswer.Overtaken _ -> Optional.empty();
+            case StoreAnswer.Unknown unknown -> Optional.of(unknown.problem());
+            case StoreAnswer.Unavailable unavailable -> Optional.of(unavailable.problem());
+        };
+    }
+
+    /**
+     * Saves the state that names these stores, once. A node that returns alone can take the vote only if it knows of the store, and without the
+     * vote it learns nothing from its log. Does not block.
+     */
+    private void remember(RatisConsensus log, Set<String> named) {
+        if (!named.isEmpty() && !named.equals(remembered) && working.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("store snapshot").start(() -> {
+                try {
+                    log.takeSnapshot();
+                    remembered = Set.copyOf(named);
+                } catch (IOException e) {
+                    LOG.warn("The state of the cluster was not saved yet, retrying: {}", e.toString());
+                } finally {
+                    working.set(false);
+                }
+            });
+        }
+    }
+
+    /** The name of the object of this store, if it cannot go on voting. Blocks. */
+    public Optional<UUID> unusable(String id) {
+        var keeper = keeper(id);
+        if (keeper != null && keeper.read().join() instanceof StoreAnswer.Seen) {
+            return Optional.empty();
+        }
+        synchronized (this) {
+            return Optional.ofNullable(names.get(key(id)));
+        }
+    }
+
+    // ---- requests of the loop -------------------------------------------------------------------------------------
+
+    private synchronized @Nullable StoreKeeper keeper(String id) {
+        return keepers.get(key(id));
+    }
+
+    @Override
+    public void read(String store) {
+        ask(store, reading, StoreKeeper::read);
+    }
+
+    @Override
+    public void write(String store, StoreVote vote, long over) {
+        ask(store, writing, open -> open.write(over, vote));
+    }
+
+    private void ask(String id, AtomicBoolean busy, Function<StoreKeeper, CompletableFuture<StoreAnswer>> question) {
+        var open = keeper(id);
+        if (key(id).equals(FIRST)) {
+            firstId = id;
+        }
+        if (open == null) {
+            post.accept(new NodeEvent.StoreUnreachable(notConfigured()));
+        } else if (busy.compareAndSet(false, true)) {
+            var _ = question.apply(open).thenAccept(answer -> {
+                busy.set(false);
+                post.accept(event(id, answer));
+            });
+        }
+    }
+
+    private static NodeEvent event(String id, StoreAnswer answer) {
+        return switch (answer) {
+            case StoreAnswer.Seen seen -> new NodeEvent.StoreRead(id, seen.vote(), seen.writes(), seen.askedAt());
+            case StoreAnswer.Written written ->
+                new NodeEvent.StoreWritten(id, written.vote(), written.writes(), written.sentAt());
+            case StoreAnswer.Overtaken _ -> new NodeEvent.StoreWriteRefused();
+            case StoreAnswer.Unknown _ -> new NodeEvent.StoreWriteUnknown();
+            case StoreAnswer.Unavailable unavailable -> new NodeEvent.StoreUnreachable(unavailable.problem());
+        };
+    }
+
+    private Diagnostic notConfigured() {
+        return Diagnostic.error(
+                settings.self() + " cannot use the store of this cluster",
+                "ark.store is not set in its configuration",
+                "set ark.store on " + settings.self() + " as on the other node, and restart ark there");
+    }
+
+    /** Differences between the configuration and the cluster. */
+    public synchronized List<Diagnostic> problems(ClusterState state) {
+        var problems = new ArrayList<Diagnostic>();
+        var voting = state.store();
+        var configured = settings.store();
+        if (voting != null && !keepers.containsKey(key(voting.id()))) {
+            problems.add(notConfigured());
+        } else if (voting == null && keepers.isEmpty() && configured.isPresent()) {
+            problems.add(Diagnostic.warning(
+                    "ark.store has no effect",
+                    "this cluster has no store",
+                    state.nodes().size() == 2
+                            ? "ark store add"
+                            : "remove ark.store from the configuration of " + settings.self()));
+        }
+        return problems;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        keepers.values().forEach(StoreKeeper::close);
+    }
+}

@@ -1,0 +1,88 @@
+package io.genericark.node.membership;
+
+import io.genericark.consensus.RatisConsensus;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Welcome;
+import io.genericark.node.common.ConsensusLog;
+import io.genericark.node.common.ReplicatedState;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * An operator removes this node: it hands over its resources and leaves the cluster, as at every stop. It ends when the others no longer need
+ * its vote in the log, so that they keep quorum all the time. {@link #mayEnd} is for one thread.
+ */
+public final class OwnRemoval {
+    /** Without quorum, nobody can take the vote. */
+    private static final long LONGEST_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final NodeId self;
+    private final ReplicatedState keeper;
+    private final ConsensusLog log;
+    /** Nodes whose last greeting says that this one is none of theirs. */
+    private final Set<String> refusing = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean begun;
+    private OptionalLong waitingSince = OptionalLong.empty();
+
+    public OwnRemoval(NodeId self, ReplicatedState keeper, ConsensusLog log) {
+        this.self = self;
+        this.keeper = keeper;
+        this.log = log;
+    }
+
+    /** True once: when this state says that the node has to stop. */
+    public boolean begins(ClusterState state) {
+        var change = state.reconfiguration().nodes();
+        var begins = !begun && change != null && change.stops(state, self);
+        begun |= begins;
+        return begins;
+    }
+
+    /** A member greets this node. */
+    public void hear(Greeting greeting) {
+        if (greeting.welcome() == Welcome.NOT_A_NODE) {
+            refusing.add(greeting.from());
+        } else {
+            refusing.remove(greeting.from());
+        }
+    }
+
+    /** Whether the others exclude this node from the log on purpose. */
+    public boolean isDone() {
+        return hasLeft() || isRefused();
+    }
+
+    /** What an administrator reads when the node ends; empty when it is not removed. */
+    public String words() {
+        return begun || isRefused()
+                ? "; it is not part of the cluster any more, because an operator has removed it. To add this machine"
+                        + " again, delete its state-dir first"
+                : "";
+    }
+
+    /** A node without a log has not been added yet. */
+    private boolean isRefused() {
+        return !refusing.isEmpty() && log.consensus().isPresent();
+    }
+
+    private boolean hasLeft() {
+        var node = keeper.state().nodes().get(self);
+        return begun && (node == null || node.presence() == MembershipState.LEFT);
+    }
+
+    /** Whether a node that has stopped everything may end, too. To be asked again and again. */
+    public boolean mayEnd(long now) {
+        if (!hasLeft() || log.consensus().filter(RatisConsensus::hasVote).isEmpty()) {
+            return true;
+        }
+        var since = waitingSince.orElse(now);
+        waitingSince = OptionalLong.of(since);
+        return now - since > LONGEST_NANOS;
+    }
+}

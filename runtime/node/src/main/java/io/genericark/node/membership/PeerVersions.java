@@ -1,0 +1,64 @@
+package io.genericark.node.membership;
+
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.heartbeat.Datagram.Greeting;
+import java.util.Collection;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Which version each peer runs, as its greetings say. Thread-safe. What was heard stays true until the peer is started again: an incarnation
+ * never changes its version.
+ */
+public final class PeerVersions {
+    /** Stands for a version that does not report itself. */
+    private static final String OLDER = "older";
+
+    private final Map<NodeId, Greeting> newest = new ConcurrentHashMap<>();
+
+    public void hear(Greeting greeting) {
+        newest.merge(
+                new NodeId(greeting.from()), greeting, (last, next) -> Greetings.isOlder(next, last) ? last : next);
+    }
+
+    /** The newest format level that the sender of this greeting reads. */
+    static int formatLevel(Greeting greeting) {
+        return Math.max(FormatLevels.OLDEST, greeting.build().formatLevel());
+    }
+
+    /** The newest format level that the current incarnation of a node reads; empty when it was not heard. */
+    OptionalInt formatLevel(ClusterNode node) {
+        var heard = newest.get(node.id());
+        return heard == null || heard.incarnation() != node.incarnation()
+                ? OptionalInt.empty()
+                : OptionalInt.of(formatLevel(heard));
+    }
+
+    /** Whether the last that was heard of a node came from a version that does not read this format level. */
+    boolean isOutdated(NodeId node, int formatLevel) {
+        var heard = newest.get(node);
+        return heard != null && formatLevel(heard) < formatLevel;
+    }
+
+    /** The newest format level that all of these peers read. */
+    int commonFormatLevel(Collection<NodeId> peers) {
+        return peers.stream()
+                .mapToInt(peer -> {
+                    var heard = newest.get(peer);
+                    return heard == null ? FormatLevels.OLDEST : formatLevel(heard);
+                })
+                .reduce(FormatLevels.NEWEST, Math::min);
+    }
+
+    /** In words; empty when it is not known. */
+    public String text(NodeId peer) {
+        var heard = newest.get(peer);
+        if (heard == null) {
+            return "";
+        }
+        return heard.build().formatLevel() == 0 ? OLDER : heard.build().version();
+    }
+}

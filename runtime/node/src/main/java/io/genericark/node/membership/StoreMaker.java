@@ -1,0 +1,118 @@
+package io.genericark.node.membership;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command.ChooseStore;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.state.ClusterState;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.store.NewStore;
+import io.genericark.store.ReadAnswer;
+import io.genericark.store.objects.ConditionCheck;
+import io.genericark.store.objects.StoreAddress;
+import io.genericark.store.objects.StoreAddressException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Makes the object for an operator who gives the cluster a store, before the other node hears of it. Nobody makes it a second time. */
+public final class StoreMaker {
+    private final NodeSettings settings;
+    private final Supplier<ClusterState> state;
+    private final Function<String, Optional<UUID>> unusable;
+
+    /** @param unusable the object's name if the store with this id cannot go on voting; blocks */
+    public StoreMaker(NodeSettings settings, Supplier<ClusterState> state, Function<String, Optional<UUID>> unusable) {
+        this.settings = settings;
+        this.state = state;
+        this.unusable = unusable;
+    }
+
+    /**
+     * The command to submit, with the new object's name. Blocks.
+     *
+     * @param asked without an address, the present place or that of the configuration is meant
+     * @throws IllegalArgumentException when nothing was made; the message says why, and what to do
+     */
+    ChooseStore make(ChooseStore asked) {
+        var now = state.get();
+        requireLongLease(now);
+        var address = address(asked.address(), now);
+        var id = UUID.randomUUID();
+        var command = new ChooseStore(id.toString(), address.toString());
+        var refusal = ClusterMachine.apply(now, now.index() + 1, new Submission(command, "", 0))
+                .refusal();
+        if (refusal != null) {
+            throw new IllegalArgumentException(refusal.text());
+        }
+        make(address, id, unusable(now, address)).ifPresent(problem -> {
+            throw new IllegalArgumentException(problem.sentence());
+        });
+        return command;
+    }
+
+    /** When the other node fails, the owner of a service must get the vote of the store before its lease ends. */
+    private static void requireLongLease(ClusterState now) {
+        var lease = now.timing().leaseMillis();
+        if (now.store() == null && lease < Timing.STORE.leaseMillis()) {
+            throw new IllegalArgumentException(
+                    "a lease of " + lease + " ms is too short for a cluster with a store: when"
+                            + " one node fails, the services on the other one could stop. Nothing was changed. Next: ark cluster"
+                            + " set timing store, then try again");
+        }
+    }
+
+    private StoreAddress address(String given, ClusterState now) {
+        var voting = now.store();
+        var present = voting == null || voting.address() == null ? "" : voting.address();
+        var text = given.isBlank() ? present : given;
+        if (text.isEmpty()) {
+            return settings.store()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "no place was given, and ark.store is not set on " + settings.self()
+                                    + ". Next: ark store add s3://BUCKET/KEY, or the path of a shared directory"));
+        }
+        if (!text.startsWith("s3:") && !text.startsWith("/")) {
+            throw new IllegalArgumentException(
+                    text + " is neither s3://BUCKET/KEY nor the full path of a directory. Nothing was changed");
+        }
+        try {
+            return NodeStore.parse(text);
+        } catch (StoreAddressException e) {
+            throw new IllegalArgumentException(e.problem().sentence(), e);
+        }
+    }
+
+    /** The store that votes now, if its object is to be replaced where it is. One that works is not destroyed. */
+    private Optional<UUID> unusable(ClusterState now, StoreAddress address) {
+        var voting = now.store();
+        if (voting == null || !isAt(voting.place(), address)) {
+            return Optional.empty();
+        }
+        var name = unusable.apply(voting.id());
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("the store " + voting.place()
+                    + " works, so it was not replaced. Next: to move it, name another place: ark store renew ADDRESS");
+        }
+        return name;
+    }
+
+    private static boolean isAt(String place, StoreAddress address) {
+        try {
+            return NodeStore.parse(place).location().equals(address.location());
+        } catch (StoreAddressException e) {
+            return false;
+        }
+    }
+
+    private Optional<Diagnostic> make(StoreAddress address, UUID id, Optional<UUID> replaced) {
+        try (var object = NodeStore.open(address)) {
+            return NewStore.make(object, settings.keys(), id, replaced)
+                    .or(() -> object.read() instanceof ReadAnswer.Found found
+                            ? ConditionCheck.problem(object, found.content())
+                            : Optional.empty());
+        }
+    }
+}

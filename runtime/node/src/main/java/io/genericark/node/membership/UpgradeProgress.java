@@ -1,0 +1,144 @@
+package io.genericark.node.membership;
+
+import io.genericark.build.Version;
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterState;
+import io.genericark.node.common.MemberAddresses;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * How far a rolling upgrade is, and which commands have to wait for its end. Until an operator ends it, the nodes of the new version write
+ * only what the earlier version reads ({@link FormatLevels}), so that each node can go back. Thread-safe.
+ */
+public final class UpgradeProgress {
+    private static final String FINISH = "ark cluster upgrade";
+
+    private final NodeId self;
+    private final Supplier<ClusterState> state;
+    private final PeerVersions versions;
+
+    public UpgradeProgress(NodeId self, Supplier<ClusterState> state, PeerVersions versions) {
+        this.self = self;
+        this.state = state;
+        this.versions = versions;
+    }
+
+    /**
+     * The nodes that are not known to read the newest format.
+     *
+     * @param older run an earlier version
+     * @param unknown do not run, or have just started
+     */
+    private record Missing(List<NodeId> older, SortedSet<NodeId> unknown) {
+        boolean isNobody() {
+            return older.isEmpty() && unknown.isEmpty();
+        }
+    }
+
+    private Missing missing(ClusterState now) {
+        var missing = new Missing(new ArrayList<>(), new TreeSet<>());
+        for (var node : now.nodes().values()) {
+            var level = versions.formatLevel(node);
+            if (node.id().equals(self)) {
+                continue;
+            }
+            if (!node.presence().mayAct() || level.isEmpty()) {
+                missing.unknown().add(node.id());
+            } else if (level.getAsInt() < FormatLevels.NEWEST) {
+                missing.older().add(node.id());
+            }
+        }
+        return missing;
+    }
+
+    /** Why a command cannot be written to the log yet, and what to do next; empty when every node reads it. */
+    public Optional<Message> refusal(Command command) {
+        var now = state.get();
+        // these two set the level, for nodes that are known to read it
+        var isAboutLevel = command instanceof Command.Form || command instanceof Command.FinishUpgrade;
+        return isAboutLevel || FormatLevels.of(command) <= now.formatLevel()
+                ? Optional.empty()
+                : Optional.of(Message.of(
+                        "this command needs the new version on all nodes, and {}",
+                        unfinished(missing(now)).sentence()));
+    }
+
+    /**
+     * The command to submit: it names the format that all nodes read.
+     *
+     * @throws IllegalArgumentException when a node does not read it; the message says which, and what to do
+     */
+    public Command complete(Command command) {
+        if (!(command instanceof Command.FinishUpgrade finish)) {
+            return command;
+        }
+        var now = state.get();
+        var missing = missing(now);
+        missing.unknown().removeIf(node -> finish.skipped().contains(node) && !isRunning(now, node));
+        if (now.formatLevel() < FormatLevels.NEWEST && !missing.isNobody()) {
+            throw new IllegalArgumentException(unfinished(missing).sentence());
+        }
+        return new Command.FinishUpgrade(FormatLevels.NEWEST, finish.skipped());
+    }
+
+    private static boolean isRunning(ClusterState now, NodeId id) {
+        var node = now.nodes().get(id);
+        return node != null && node.presence().mayAct();
+    }
+
+    /** What an operator should know about versions, with the next step; empty when there is nothing to do. */
+    public String text() {
+        var now = state.get();
+        if (!now.isFormed()) {
+            return "";
+        }
+        if (now.formatLevel() < FormatLevels.NEWEST) {
+            return unfinished(missing(now)).sentence();
+        }
+        var outdated = MemberAddresses.members(now).stream()
+                .filter(node -> versions.isOutdated(node, now.formatLevel()))
+                .toList();
+        return outdated.isEmpty()
+                ? ""
+                : Diagnostic.warning(
+                                words(outdated, "has", "have") + " an earlier version of ark",
+                                "it cannot read the log of this cluster any more",
+                                "install " + Version.TEXT + " there and start ark")
+                        .sentence();
+    }
+
+    private static Diagnostic unfinished(Missing missing) {
+        var what = "the rolling upgrade is not finished";
+        if (!missing.older().isEmpty()) {
+            return Diagnostic.warning(
+                    what,
+                    words(missing.older(), "runs", "run") + " an earlier version of ark",
+                    "upgrade ark there; then: " + FINISH);
+        }
+        if (!missing.unknown().isEmpty()) {
+            return Diagnostic.warning(
+                    what,
+                    "the version of " + words(missing.unknown(), "is", "are") + " not known",
+                    "start ark there; if that is impossible now: " + FINISH + " --skip "
+                            + missing.unknown().stream().map(NodeId::value).collect(Collectors.joining(",")));
+        }
+        return Diagnostic.warning(
+                what, "all nodes run the new version, and each can still go back to the earlier one", FINISH);
+    }
+
+    private static String words(Collection<NodeId> nodes, String one, String several) {
+        return nodes.stream().map(NodeId::value).collect(Collectors.joining(" and ")) + " "
+                + (nodes.size() == 1 ? one : several);
+    }
+}

@@ -1,0 +1,116 @@
+package io.genericark.node.network;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.heartbeat.DropCause;
+import io.genericark.heartbeat.PathStatistics;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Problems with this node's heartbeats: it cannot join because too few nodes answer, datagrams arrive that point to a wrong configuration,
+ * or a peer has other cluster keys. Thread-safe; remembers earlier drop counts.
+ */
+public final class HeartbeatProblems {
+    /** The causes that point to a wrong configuration; the others are network noise, or harmless. */
+    private static final Set<DropCause> MISCONFIGURED =
+            Set.of(DropCause.BAD_MAC, DropCause.OTHER_VERSION, DropCause.NOT_FOR_THIS_NODE, DropCause.UNKNOWN_SENDER);
+
+    private static final long ARRIVING_NANOS = 10_000_000_000L;
+
+    private final String ports;
+    private final Map<DropCause, Drops> drops = new EnumMap<>(DropCause.class);
+
+    /** The count so far, and when the last one was found; {@link Lease#NONE} for those from before the first call. */
+    private record Drops(long count, long lastNanos) {}
+
+    /** @param ports where this node listens for heartbeats, in words */
+    public HeartbeatProblems(String ports) {
+        this.ports = ports;
+    }
+
+    public synchronized List<Diagnostic> find(NodeView view, Collection<PathStatistics> paths, long now) {
+        var found = new ArrayList<Diagnostic>();
+        if (waitsInVain(view, now)) {
+            found.add(Diagnostic.error(
+                    "no answer to heartbeats",
+                    "it cannot join the cluster, because it gets no answer from " + silent(view, now),
+                    "open " + ports + " between all nodes in both directions, and use the same cluster key on all"));
+        }
+        for (var cause : DropCause.values()) {
+            if (isArriving(cause, paths, now)) {
+                found.add(Diagnostic.warning("an incoming heartbeat was rejected", cause.why(), "ark node list"));
+            }
+        }
+        var others = withOtherKeys(paths, now);
+        if (!others.isEmpty()) {
+            found.add(Diagnostic.warning(
+                    "its cluster keys differ from those of " + others,
+                    "heartbeats are accepted only while each node has the key that the other one signs with",
+                    "copy the right ark.cluster.key-file to all nodes; they reload it automatically"));
+        }
+        return found;
+    }
+
+    private static String withOtherKeys(Collection<PathStatistics> paths, long now) {
+        return paths.stream()
+                .flatMap(path -> path.peers().entrySet().stream())
+                .filter(peer -> !peer.getValue().sameKeys()
+                        && now - peer.getValue().lastHeardBoottimeNanos().orElse(Long.MIN_VALUE / 2) < ARRIVING_NANOS)
+                .map(Map.Entry::getKey)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Whether it cannot join although healthy peers would have answered by now. */
+    private static boolean waitsInVain(NodeView view, long now) {
+        var timing = view.cluster().timing();
+        var hasAskedFor = view.lease().lastRound() * timing.heartbeatNanos();
+        var answering = view.cluster().nodes().keySet().stream()
+                .filter(id -> id.equals(view.self()) || isAnswering(view, id, now))
+                .count();
+        return view.cluster().nodes().containsKey(view.self())
+                && !view.isCurrent()
+                && (view.activity() == Activity.EMPTY_HANDED || view.activity() == Activity.UNPROTECTED)
+                && view.wish() == NodeView.Wish.RUN
+                && hasAskedFor > 2 * timing.promiseNanos()
+                && answering < view.cluster().majority();
+    }
+
+    private static boolean isAnswering(NodeView view, NodeId id, long now) {
+        var peer = view.peers().get(id);
+        return peer != null && peer.answeredWithin(view.cluster().timing().promiseNanos(), now);
+    }
+
+    /**
+     * The active nodes that do not answer, since a node that is off need not answer; all such nodes if none is active.
+     */
+    private static String silent(NodeView view, long now) {
+        var silent = view.cluster().nodes().values().stream()
+                .filter(node -> !node.id().equals(view.self()) && !isAnswering(view, node.id(), now))
+                .toList();
+        var takePart = silent.stream().filter(node -> node.presence().mayAct()).toList();
+        return (takePart.isEmpty() ? silent : takePart)
+                .stream().map(ClusterNode::id).map(NodeId::value).collect(Collectors.joining(" "));
+    }
+
+    private boolean isArriving(DropCause cause, Collection<PathStatistics> paths, long now) {
+        var count = paths.stream()
+                .mapToLong(path -> path.dropped().getOrDefault(cause, 0L))
+                .sum();
+        var before = drops.getOrDefault(cause, new Drops(count, Lease.NONE));
+        var last = count > before.count() ? now : before.lastNanos();
+        drops.put(cause, new Drops(count, last));
+        return MISCONFIGURED.contains(cause) && last != Lease.NONE && now - last < ARRIVING_NANOS;
+    }
+}

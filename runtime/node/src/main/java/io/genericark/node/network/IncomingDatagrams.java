@@ -1,0 +1,58 @@
+package io.genericark.node.network;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.heartbeat.Datagram;
+import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Standing;
+import io.genericark.heartbeat.HeartbeatListener;
+import io.genericark.node.common.ReplicatedState;
+import io.genericark.node.membership.OlderPeers;
+import io.genericark.node.membership.OwnRemoval;
+import io.genericark.node.membership.PeerVersions;
+import io.genericark.timing.DelayMeter;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Passes what other nodes send to the part of this node that handles it. Thread-safe. */
+public record IncomingDatagrams(
+        NodeId self,
+        ReplicatedState keeper,
+        OlderPeers older,
+        OwnRemoval removal,
+        PeerVersions versions,
+        DelayMeter meter,
+        Consumer<Greeting> greetings,
+        Consumer<NodeEvent> events)
+        implements HeartbeatListener {
+
+    @Override
+    public void heard(Datagram datagram, long at) {
+        older.hear(datagram, at);
+        if (datagram instanceof Greeting greeting) {
+            removal.hear(greeting);
+            versions.hear(greeting);
+            greetings.accept(greeting);
+        } else {
+            UdpPaths.event(datagram).ifPresent(events);
+        }
+        if (datagram instanceof Datagram.Ack ack) {
+            answered(ack.from(), ack.round(), at);
+        } else if (datagram instanceof Datagram.Nack nack) {
+            answered(nack.from(), nack.round(), at);
+        }
+    }
+
+    private void answered(String peer, long round, long atNanos) {
+        meter.answered(peer, round, TimeUnit.NANOSECONDS.toMillis(atNanos), System.currentTimeMillis());
+    }
+
+    /**
+     * A member tells any node that it is none. A node that is not a member yet needs to know only one of them: the others greet it
+     * once it is being added. It does not answer other empty nodes, because with them it would form another cluster.
+     */
+    @Override
+    public boolean answers(Greeting stranger) {
+        return keeper.state().nodes().containsKey(self) || stranger.standing() == Standing.WITH_LEADER;
+    }
+}

@@ -1,0 +1,93 @@
+package io.genericark.node.network;
+
+import io.genericark.config.HostPort;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.machine.CutOffNode;
+import io.genericark.core.state.ClusterState;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Tests whether this node is cut off from its clients: whether any of the configured hosts answers. It has no vote. {@link #round} is for one
+ * thread, and blocks for a few seconds at most.
+ */
+public final class RemoteHosts {
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration ROUND = Duration.ofSeconds(4);
+    /** A single lost packet says nothing. */
+    private static final int REPORT_AFTER = 3;
+    /** By then every node with the same problem has reported it, and all of them keep their services. */
+    private static final int ACT_AFTER = 6;
+
+    private final NodeId self;
+    private final List<HostPort> hosts;
+    private final Predicate<HostPort> answers;
+    private final Supplier<ClusterState> state;
+    private final Consumer<Command> propose;
+    private volatile int failures;
+
+    /** @param answers whether a host answers; blocks for a limited time */
+    public RemoteHosts(
+            NodeId self,
+            List<HostPort> hosts,
+            Predicate<HostPort> answers,
+            Supplier<ClusterState> state,
+            Consumer<Command> propose) {
+        this.self = self;
+        this.hosts = hosts;
+        this.answers = answers;
+        this.state = state;
+        this.propose = propose;
+    }
+
+    /** Zero without hosts. */
+    public Duration interval() {
+        return hosts.isEmpty() ? Duration.ZERO : INTERVAL;
+    }
+
+    public void round() {
+        failures = anyAnswers() ? 0 : failures + 1;
+        if (failures >= ACT_AFTER) {
+            CutOffNode.commands(state.get(), self, self + " is cut off: " + why())
+                    .forEach(propose);
+        }
+    }
+
+    private boolean anyAnswers() {
+        var result = new CompletableFuture<Boolean>();
+        var open = new AtomicInteger(hosts.size());
+        for (var host : hosts) {
+            Thread.startVirtualThread(() -> {
+                if (answers.test(host)) {
+                    result.complete(true);
+                } else if (open.decrementAndGet() == 0) {
+                    result.complete(false);
+                }
+            });
+        }
+        return result.completeOnTimeout(false, ROUND.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private String why() {
+        return "no answer from " + hosts.stream().map(HostPort::toString).collect(Collectors.joining(", "));
+    }
+
+    public List<Diagnostic> problems() {
+        return failures < REPORT_AFTER
+                ? List.of()
+                : List.of(Diagnostic.warning(
+                        CutOffNode.PROBLEM,
+                        why() + "; services move to a node that reaches one of them, if there is one",
+                        "check the network of " + self + "; if the hosts are gone for good, correct ark.tcp-remote"));
+    }
+}

@@ -1,0 +1,62 @@
+package io.genericark.node.store;
+
+import io.genericark.core.NodeId;
+import io.genericark.keys.ClusterKey;
+import io.genericark.store.StoreFormat;
+import io.genericark.store.StoreRecord;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest version of the object that this node has seen.
+ *
+ * @param version as the {@code SharedObject} names it
+ * @param key the cluster key that has sealed it
+ * @param unbrokenSince the first version since which the vote has not changed and nobody else has written
+ * @param confirmedAt when the write of this version was sent; empty when it was not written by this process
+ * @param by the write of this process that made it
+ */
+record KnownVersion(
+        String version,
+        StoreRecord record,
+        ClusterKey key,
+        long unbrokenSince,
+        OptionalLong confirmedAt,
+        @Nullable Write by) {
+
+    /**
+     * A write that replaces exactly one version, and may be repeated.
+     *
+     * @param sentAt when it was sent for the first time
+     */
+    record Write(StoreRecord next, ClusterKey key, ByteBuffer content, long unbrokenSince, long sentAt) {}
+
+    static KnownVersion read(String version, StoreFormat.Opened opened) {
+        var record = opened.record();
+        return new KnownVersion(version, record, opened.key(), record.writes(), OptionalLong.empty(), null);
+    }
+
+    static KnownVersion written(String version, Write write) {
+        return new KnownVersion(
+                version, write.next(), write.key(), write.unbrokenSince(), OptionalLong.of(write.sentAt()), write);
+    }
+
+    /** Whether only this node has written since the version with this number of writes, and left the vote as it was. */
+    boolean isUnbrokenSince(long writes) {
+        return unbrokenSince <= writes && writes <= record.writes();
+    }
+
+    boolean isVoteOf(NodeId node) {
+        return node.equals(record.vote().of());
+    }
+
+    /** When nobody else can have written since. */
+    boolean isLeased(NodeId node, long now, long leaseNanos) {
+        return isVoteOf(node) && confirmedAt.isPresent() && now - confirmedAt.getAsLong() < leaseNanos;
+    }
+
+    KnownVersion withoutLease() {
+        return new KnownVersion(version, record, key, unbrokenSince, OptionalLong.empty(), by);
+    }
+}

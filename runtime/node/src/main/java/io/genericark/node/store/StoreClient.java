@@ -1,0 +1,205 @@
+package io.genericark.node.store;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.keys.ClusterKeys;
+import io.genericark.node.store.KnownVersion.Write;
+import io.genericark.store.ReadAnswer;
+import io.genericark.store.SharedObject;
+import io.genericark.store.StoreException;
+import io.genericark.store.StoreFormat;
+import io.genericark.store.StoreRecord;
+import io.genericark.store.WriteAnswer;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the shared object, and replaces exactly the version that it has read. Blocks. Not thread-safe.
+ *
+ * <p>After a write without an answer, or with a refusal, the object is read: if its content is the write's own, an attempt has arrived. Otherwise
+ * the write is repeated as it is. It replaces the same version with the same content, so it cannot be done twice.
+ */
+final class StoreClient {
+    private final SharedObject object;
+    private final ClusterKeys keys;
+    private final StoreFormat format;
+    private final StoreSettings settings;
+    private final LongSupplier bootNanos;
+    private final Consumer<KnownVersion> listener;
+    /** Writes over the version that is known. Each of them may still arrive. */
+    private final List<Write> sent = new ArrayList<>();
+
+    private @Nullable KnownVersion known;
+
+    /**
+     * Begins without knowing anything.
+     *
+     * @param listener hears of each version that is new to this node, before the caller does
+     */
+    StoreClient(
+            SharedObject object,
+            ClusterKeys keys,
+            StoreSettings settings,
+            LongSupplier bootNanos,
+            Consumer<KnownVersion> listener) {
+        this.object = object;
+        this.keys = keys;
+        this.format = new StoreFormat(object.location(), keys);
+        this.settings = settings;
+        this.bootNanos = bootNanos;
+        this.listener = listener;
+    }
+
+    /** The version that is there now. */
+    KnownVersion read() throws StoreException {
+        return versionIn(object.read());
+    }
+
+    private KnownVersion versionIn(ReadAnswer answer) throws StoreException {
+        return switch (answer) {
+            case ReadAnswer.Found found -> found(found);
+            case ReadAnswer.Missing _ -> throw missing();
+            case ReadAnswer.Unreachable unreachable -> throw StoreException.unavailable(unreachable.problem());
+        };
+    }
+
+    /** The version that was read or written last; reads only when there is none. */
+    KnownVersion known() throws StoreException {
+        return known == null ? read() : known;
+    }
+
+    /** Whether every write since then has had an answer. */
+    boolean isAnswered() {
+        return sent.isEmpty();
+    }
+
+    /** Whether the key that has sealed it is being replaced. */
+    boolean hasOlderKey(KnownVersion version) {
+        return !version.key().equals(keys.signing());
+    }
+
+    /** Makes the object. One that exists already is as good, if it is the same store. */
+    KnownVersion create(StoreRecord first) throws StoreException {
+        var write = write(first, first.writes());
+        var _ = isDone(write, object::create);
+        return known();
+    }
+
+    /** Returns false when another node was faster; then {@link #known} is what it has written. */
+    boolean replace(KnownVersion over, StoreRecord next) throws StoreException {
+        var sameVote = next.vote().equals(over.record().vote());
+        if (!settings.self().equals(next.vote().of())) {
+            learn(over.withoutLease());
+        }
+        var write = write(next, sameVote ? over.unbrokenSince() : next.writes());
+        return isDone(write, content -> object.replace(over.version(), content));
+    }
+
+    private Write write(StoreRecord next, long unbrokenSince) {
+        for (var earlier : sent) {
+            if (earlier.next().equals(next)) {
+                return earlier;
+            }
+        }
+        var key = keys.signing();
+        var write = new Write(next, key, format.seal(next, key), unbrokenSince, bootNanos.getAsLong());
+        sent.add(write);
+        return write;
+    }
+
+    private boolean isDone(Write write, Function<ByteBuffer, WriteAnswer> send) throws StoreException {
+        var giveUpAt = bootNanos.getAsLong() + settings.patience().toNanos();
+        var before = known == null ? "" : known.version();
+        while (true) {
+            switch (send.apply(write.content().duplicate())) {
+                case WriteAnswer.Written written -> {
+                    learn(KnownVersion.written(written.version(), write));
+                    return true;
+                }
+                case WriteAnswer.Conflict _ -> {
+                    return hasArrived(write);
+                }
+                case WriteAnswer.Missing _ -> throw missing();
+                case WriteAnswer.Denied denied -> throw StoreException.unavailable(denied.problem());
+                case WriteAnswer.Unknown unknown -> {
+                    pauseUnless(bootNanos.getAsLong() >= giveUpAt, unknown.problem());
+                    if (object.read() instanceof ReadAnswer.Found found
+                            && !found.version().equals(before)) {
+                        return write.equals(found(found).by());
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean hasArrived(Write write) throws StoreException {
+        var answer = object.read();
+        if (answer instanceof ReadAnswer.Unreachable unreachable) {
+            throw StoreException.unknown(unreachable.problem());
+        }
+        return write.equals(versionIn(answer).by());
+    }
+
+    private void pauseUnless(boolean over, Diagnostic problem) throws StoreException {
+        if (over) {
+            throw StoreException.unknown(problem);
+        }
+        try {
+            Thread.sleep(settings.pause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw StoreException.unknown(problem);
+        }
+    }
+
+    private KnownVersion found(ReadAnswer.Found found) throws StoreException {
+        var before = known;
+        if (before != null && before.version().equals(found.version())) {
+            return before;
+        }
+        for (var write : sent) {
+            if (write.content().equals(found.content())) {
+                return learn(KnownVersion.written(found.version(), write));
+            }
+        }
+        var opened = format.open(found.content());
+        check(opened.record(), before);
+        return learn(KnownVersion.read(found.version(), opened));
+    }
+
+    private KnownVersion learn(KnownVersion newest) {
+        if (known == null || !known.version().equals(newest.version())) {
+            sent.clear();
+        }
+        known = newest;
+        listener.accept(newest);
+        return newest;
+    }
+
+    private void check(StoreRecord record, @Nullable KnownVersion before) throws StoreException {
+        if (!record.store().equals(settings.store())) {
+            throw StoreException.unavailable(Diagnostic.error(
+                    "the shared object " + object.location() + " cannot be used",
+                    "it belongs to another cluster that has the same cluster key, or to an earlier one",
+                    "configure another object for this cluster; remove this one only if no other cluster uses it"));
+        }
+        if (before != null && record.writes() < before.record().writes()) {
+            throw StoreException.unavailable(Diagnostic.error(
+                    "the shared object " + object.location() + " cannot be used",
+                    "it is an old copy, with " + record.writes() + " writes instead of "
+                            + before.record().writes() + " or more",
+                    "put its newest version back, or, while both nodes run: ark store renew"));
+        }
+    }
+
+    private StoreException missing() {
+        return StoreException.unavailable(Diagnostic.error(
+                "the shared object " + object.location() + " does not exist",
+                "it was removed, or the configuration names another place than before",
+                "put it back, or, if it is gone for good and both nodes run: ark store renew"));
+    }
+}

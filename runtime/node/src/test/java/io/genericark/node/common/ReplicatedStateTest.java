@@ -1,0 +1,94 @@
+package io.genericark.node.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.codec.Codec;
+import io.genericark.codec.SubmitResult;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.resource.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class ReplicatedStateTest {
+    private static final long INDEX = 7;
+    private static final Tag WEB = new Tag("web");
+
+    private final ReplicatedState keeper = new ReplicatedState();
+
+    @Test
+    void whoWaitsForAnIndexSeesTheStateOfThatIndex() throws Exception {
+        var seen = new CompletableFuture<Long>();
+        Thread.ofVirtual().start(() -> {
+            try {
+                keeper.awaitApplied(INDEX, Duration.ofMinutes(1));
+                seen.complete(keeper.state().index());
+            } catch (InterruptedException e) {
+                seen.completeExceptionally(e);
+            }
+        });
+
+        keeper.apply(INDEX, submitted(new Command.Remove(WEB)));
+
+        assertThat(seen.get(1, TimeUnit.MINUTES)).isEqualTo(INDEX);
+    }
+
+    @Test
+    void aCommandThatHitsABugIsRefusedWithAnEventAndTheNextOneIsApplied() {
+        var failing = new ReplicatedState((state, index, submission) -> {
+            if (submission.command() instanceof Command.Remove) {
+                throw new IllegalStateException("a text that may differ from one replica to the next");
+            }
+            return ClusterMachine.apply(state, index, submission);
+        });
+        failing.apply(1, submitted(new Command.Form("test", Timing.DEFAULT, new TreeMap<>())));
+        var before = failing.state();
+
+        var answer = Codec.decodeOutcome(failing.apply(2, submitted(new Command.Remove(WEB))));
+
+        var text = "Remove changed nothing because of a bug in ark (IllegalStateException)";
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        SubmitResult.Refused.class,
+                        refused -> assertThat(refused.refusal().text()).startsWith(text));
+        assertThat(failing.state().events().getLast().text()).startsWith(text);
+        assertThat(failing.state().events().getLast().severity()).isEqualTo(Severity.ERROR);
+        assertThat(failing.state().nodes()).isEqualTo(before.nodes());
+        failing.apply(3, submitted(new Command.Remove(WEB)));
+        assertThat(failing.state().events()).hasSize(before.events().size() + 1);
+        failing.apply(4, submitted(new Command.CreateResource(Resource.of(WEB, "web", "web", new TreeMap<>()))));
+        assertThat(failing.state().resources()).containsKey(WEB);
+    }
+
+    @Test
+    void aListenerThatFailsKeepsNoOtherPartFromTheNews() {
+        var heard = new ArrayList<Long>();
+        keeper.onState(state -> {
+            throw new IllegalStateException("a bug");
+        });
+        keeper.onState(state -> heard.add(state.index()));
+
+        keeper.apply(INDEX, submitted(new Command.Remove(WEB)));
+
+        assertThat(heard).containsExactly(INDEX);
+    }
+
+    private static byte[] submitted(Command command) {
+        return Codec.encode(new Submission(command, "somebody", 0));
+    }
+
+    @Test
+    void anIndexThatIsNeverAppliedIsNotWaitedForForEver() throws Exception {
+        keeper.awaitApplied(INDEX, Duration.ofMillis(20));
+
+        assertThat(keeper.state().index()).isZero();
+    }
+}

@@ -1,0 +1,241 @@
+package io.genericark.node.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.FencingOrder;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NackReason;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.node.Reachability;
+import io.genericark.core.node.StepResult;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.StoreVote;
+import io.genericark.node.common.Ports;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A loop on the test's thread, whose clocks show the listed times, and which ends when the node releases everything.
+ */
+class NodeLoopTest {
+    private static final long CONFIGURED_JUMP_MILLIS = 1_000;
+    private static final NodeId SELF = new NodeId("node-a");
+
+    private final Surroundings around = new Surroundings();
+
+    @Test
+    @Timeout(60)
+    void aStandstillIsNoticedOnlyBeyondTheConfiguredClockJump() {
+        around.wallMillis.addAll(List.of(0L, 600L, 2_100L));
+
+        around.loop().run();
+
+        assertThat(around.letGo).containsExactly("the machine was paused for about 1500 ms");
+    }
+
+    @Test
+    @Timeout(60)
+    void aPauseInTheMiddleOfAStepIsLogged() {
+        around.wallMillis.addAll(List.of(0L, 0L, 60_000L));
+        around.pauseAtNextHeartbeatNanos = 30_000_000_000L;
+        var loop = around.loop();
+        loop.post(new NodeEvent.Woke());
+        loop.post(new NodeEvent.Woke());
+
+        loop.run();
+
+        assertThat(around.notes)
+                .filteredOn(note -> note.startsWith("this node was paused for 30000 ms"))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, Released, 10", "5, Batch, 1"})
+    @Timeout(60)
+    void manyReportsAreOneEntryOnlyIfAllNodesReadThat(int formatLevel, String kind, int entries) {
+        var state = joined(formatLevel);
+        for (var number = 0; number < 10; number++) {
+            var tag = new Tag("service-" + number);
+            state = apply(state, new Command.CreateResource(Resource.of(tag, "kit", "id", new TreeMap<>())));
+            state = apply(apply(state, new Command.Restore(tag, SELF)), new Command.Remove(tag));
+        }
+        around.wallMillis.addAll(List.of(0L, 0L, 60_000L));
+        var loop = around.loop();
+        loop.post(new NodeEvent.StateApplied(state));
+
+        loop.run();
+
+        assertThat(around.proposed)
+                .filteredOn(command -> command instanceof Command.Released || command instanceof Command.Batch)
+                .extracting(command -> command.getClass().getSimpleName())
+                .containsOnly(kind)
+                .hasSize(entries);
+    }
+
+    private static ClusterState joined(int formatLevel) {
+        var members = new TreeMap<NodeId, NodeRole>();
+        List.of(SELF, new NodeId("node-b"), new NodeId("node-c")).forEach(id -> members.put(id, NodeRole.VOTER));
+        var formed = apply(ClusterState.EMPTY, new Command.Form("test", Timing.DEFAULT, members, 0, formatLevel));
+        return apply(formed, new Command.Join(SELF, 1));
+    }
+
+    private static ClusterState apply(ClusterState state, Command command) {
+        return ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0))
+                .state();
+    }
+
+    /** Holds a lease forever, and neither hears nor sends anything. */
+    private static final class Surroundings implements Ports.Clocks, Ports.Paths, Ports.Store, Ports.Hands, Ports.Host {
+        final Deque<Long> wallMillis = new ArrayDeque<>();
+        final List<String> letGo = new ArrayList<>();
+        final List<String> notes = new ArrayList<>();
+        final List<Command> proposed = new ArrayList<>();
+        long pauseAtNextHeartbeatNanos;
+        private long bootNanos;
+        private NodeLoop loop = loop();
+
+        NodeLoop loop() {
+            loop = new NodeLoop(holding(), CONFIGURED_JUMP_MILLIS, this, this, proposed::add, this, this, this);
+            return loop;
+        }
+
+        private static StepResult holding() {
+            var view = NodeView.started(SELF, 1, Timing.DEFAULT, QuorumLoss.RELEASE, Safeguard.ALL, 0)
+                    .view();
+            var lease = view.lease();
+            return new StepResult(
+                    new NodeView(
+                            SELF,
+                            1,
+                            view.timing(),
+                            joined(FormatLevels.OLDEST),
+                            Activity.HOLDING,
+                            "",
+                            1,
+                            0,
+                            view.aloneSinceNanos(),
+                            new TreeMap<>(),
+                            new Lease(lease.lastRound(), lease.open(), Long.MAX_VALUE / 2, lease.nextHeartbeatNanos()),
+                            view.store(),
+                            view.peers(),
+                            view.locals(),
+                            view.restoredWith(),
+                            0,
+                            0,
+                            view.kits(),
+                            view.pauses(),
+                            view.releases(),
+                            view.countdowns(),
+                            view.asked(),
+                            view.unprotected(),
+                            view.wish(),
+                            view.quorumLoss(),
+                            view.safeguards()),
+                    List.of(),
+                    0);
+        }
+
+        @Override
+        public long bootNanos() {
+            return bootNanos;
+        }
+
+        /** The listed values, then the last one repeatedly. */
+        @Override
+        public long wallMillis() {
+            return wallMillis.size() > 1 ? wallMillis.remove() : Objects.requireNonNullElse(wallMillis.peek(), 0L);
+        }
+
+        @Override
+        public void letGo(long number, String why) {
+            letGo.add(why);
+            loop.end();
+        }
+
+        @Override
+        public void read(String store) {}
+
+        @Override
+        public void write(String store, StoreVote vote, long over) {}
+
+        @Override
+        public void sendHeartbeat(NodeId to, long incarnation, long round, Reachability hearing) {
+            bootNanos += pauseAtNextHeartbeatNanos;
+            pauseAtNextHeartbeatNanos = 0;
+        }
+
+        @Override
+        public void sendAck(NodeId to, long incarnation, long toIncarnation, long round, long votersVersion) {}
+
+        @Override
+        public void sendNack(NodeId to, long toIncarnation, long round, NackReason reason) {}
+
+        @Override
+        public void leaseUntil(long untilNanos) {}
+
+        @Override
+        public boolean isGuarded() {
+            return false;
+        }
+
+        @Override
+        public void leaveRunning(long index) {}
+
+        @Override
+        public void start(ActionOrder order) {}
+
+        @Override
+        public void cancel(long actionId) {}
+
+        @Override
+        public void replaceKitHost(String why) {}
+
+        @Override
+        public void forgetRelease(Tag tag) {}
+
+        @Override
+        public void fence(List<FencingOrder> orders) {}
+
+        @Override
+        public void forceRemove(Tag tag, String why) {}
+
+        @Override
+        public void takeIncarnation(long atLeast) {}
+
+        @Override
+        public void note(Severity severity, String text) {
+            notes.add(text);
+        }
+
+        @Override
+        public void halt(String why) {
+            throw new AssertionError(why);
+        }
+
+        @Override
+        public void stopped() {}
+    }
+}

@@ -1,0 +1,60 @@
+package io.genericark.node.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.config.ConfigFile;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.node.ConfiguredNode;
+import io.genericark.node.common.NodeSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MembersInForceTest {
+    private static final NodeId B = new NodeId("node-b");
+
+    @Test
+    void aNodeWhoseFileNamesOthersSaysSo(@TempDir Path directory) throws Exception {
+        var settings = settings(directory);
+        var members = new TreeMap<>(settings.members());
+
+        assertThat(MembersInForce.problems(settings, ClusterState.EMPTY)).isEmpty();
+        assertThat(MembersInForce.problems(settings, formedOf(settings, members)))
+                .isEmpty();
+        members.put(B, NodeRole.VOTER);
+        assertThat(MembersInForce.problems(settings, formedOf(settings, members)))
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(problem.why()).contains("members are node-a node-b", "node-a lists node-a");
+                    assertThat(problem.next()).endsWith("list node-a node-b in ark.nodes");
+                });
+    }
+
+    private static ClusterState formedOf(NodeSettings settings, SortedMap<NodeId, NodeRole> members) {
+        var form = new Command.Form("demo", settings.timing(), members);
+        return ClusterMachine.apply(ClusterState.EMPTY, 1, new Submission(form, "node-a", 0))
+                .state();
+    }
+
+    private static NodeSettings settings(Path directory) throws Exception {
+        var key = Files.writeString(directory.resolve("cluster.key"), "0123456789abcdef0123456789abcdef\n");
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        var file = Files.writeString(directory.resolve("ark.conf"), """
+                ark {
+                  cluster { name = demo, key-file = cluster.key }
+                  node { name = node-a, state-dir = state }
+                  nodes = [{ name = node-a, address = "10.0.0.1:7400", paths = ["10.0.0.1:7401"] }]
+                }
+                """);
+        return ConfiguredNode.settings(ConfigFile.load(file).config());
+    }
+}

@@ -1,0 +1,186 @@
+package io.genericark.node.store;
+
+import static io.genericark.consensus.Trio.LIMIT;
+import static org.awaitility.Awaitility.await;
+
+import io.genericark.consensus.ConsensusSettings;
+import io.genericark.consensus.PassiveVoter;
+import io.genericark.consensus.Relay;
+import io.genericark.consensus.Trio;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.StoreVote;
+import io.genericark.store.ObjectInMemory;
+import io.genericark.store.StoreAnswer;
+import io.genericark.store.voter.PeerId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Two peers in this process, and an object in memory as their third voter. The test does what the nodes' core does with its vote. */
+final class Duo implements AutoCloseable {
+    private static final UUID STORE = new UUID(7, 7);
+
+    private final ObjectInMemory object = new ObjectInMemory();
+    private final Map<PeerId, ObjectInMemory.Connection> paths = new HashMap<>();
+    private final Map<PeerId, StoreKeeper> keepers = new HashMap<>();
+    private final List<Relay> links;
+    private final Trio peers;
+    private boolean hasObject;
+
+    private Duo(Path root, int snapshotEvery) throws IOException {
+        peers = Trio.ofTwo(root, snapshotEvery, this::withStore);
+        links = peers.ids().stream().map(peers::relayTo).toList();
+    }
+
+    /** Both peers run, one leads, and the object has followed it once. */
+    static Duo started(Path root, int snapshotEvery) throws Exception {
+        Duo duo = new Duo(root, snapshotEvery);
+        duo.make();
+        duo.peers.startAll();
+        PeerId leader = duo.peers.leader();
+        await().atMost(LIMIT).until(() -> duo.hasFollowed(leader));
+        return duo;
+    }
+
+    /** Both peers run, and nothing else votes. */
+    static Duo withoutObject(Path root, int snapshotEvery) throws Exception {
+        Duo duo = new Duo(root, snapshotEvery);
+        duo.peers.startAll();
+        return duo;
+    }
+
+    private void make() throws Exception {
+        try (StoreKeeper founder = newKeeper(peers.ids().getFirst())) {
+            ask(founder.create(1));
+        }
+        hasObject = true;
+    }
+
+    /** Makes the object a voter while both peers run. */
+    void addObject() throws Exception {
+        make();
+        for (PeerId peer : peers.ids()) {
+            keepers.put(peer, newKeeper(peer));
+            peers.peer(peer).use(keeper(peer).voter());
+        }
+        addObjectAgain();
+    }
+
+    /** The same for an object that the peers know already. */
+    void addObjectAgain() throws Exception {
+        PeerId leader = peers.leader();
+        peers.peer(leader).voters().changePassive(Set.of(PassiveVoter.named(STORE)));
+        await().atMost(LIMIT).until(() -> hasFollowed(leader));
+    }
+
+    void removeObject() throws Exception {
+        peers.peer(peers.leader()).voters().changePassive(Set.of());
+    }
+
+    private boolean hasFollowed(PeerId leader) {
+        return peers.peer(leader).view().peers().stream()
+                .anyMatch(progress ->
+                        progress.peer().equals(keeper(leader).voter().id()) && progress.committed() >= 0);
+    }
+
+    private ConsensusSettings withStore(ConsensusSettings settings) {
+        if (!hasObject) {
+            return settings;
+        }
+        StoreKeeper keeper = newKeeper(settings.self());
+        keepers.put(settings.self(), keeper);
+        return settings.with(keeper.voter());
+    }
+
+    private StoreKeeper newKeeper(PeerId self) {
+        StoreSettings store = new StoreSettings(
+                STORE,
+                new NodeId(self.value()),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(3),
+                Duration.ofMillis(50),
+                Duration.ofMinutes(10));
+        return new StoreKeeper(path(self), peers.keys(self), store, System::nanoTime, confirmed -> {});
+    }
+
+    /** All traffic between the peers takes so long from now on. */
+    void slowDown(Duration delay) {
+        links.forEach(link -> link.delayBy(delay));
+    }
+
+    void cut() {
+        links.forEach(Relay::cut);
+    }
+
+    void mend() {
+        links.forEach(Relay::mend);
+    }
+
+    Trio peers() {
+        return peers;
+    }
+
+    ObjectInMemory object() {
+        return object;
+    }
+
+    ObjectInMemory.Connection path(PeerId peer) {
+        return paths.computeIfAbsent(peer, id -> object.connect());
+    }
+
+    PeerId other(PeerId peer) {
+        return peers.ids().stream()
+                .filter(each -> !each.equals(peer))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private StoreKeeper keeper(PeerId peer) {
+        return Objects.requireNonNull(keepers.get(peer));
+    }
+
+    void stop(PeerId peer) throws IOException {
+        peers.stop(peer);
+        keeper(peer).close();
+    }
+
+    /** What a node does that suspects the other one. */
+    void takeVote(PeerId peer) {
+        await().atMost(LIMIT).until(() -> write(peer, new NodeId(peer.value())));
+    }
+
+    /** What a node does when the other one is back. */
+    void giveVoteBack(PeerId peer) {
+        await().atMost(LIMIT).until(() -> write(peer, null));
+    }
+
+    private boolean write(PeerId by, @Nullable NodeId of) throws Exception {
+        if (!(ask(keeper(by).read()) instanceof StoreAnswer.Seen seen)) {
+            return false;
+        }
+        StoreVote before = seen.vote();
+        long number = of == null ? before.number() : before.number() + 1;
+        StoreVote vote = new StoreVote(of, number, of != null && before.of() == null, before.votersVersion());
+        return ask(keeper(by).write(seen.writes(), vote)) instanceof StoreAnswer.Written;
+    }
+
+    private StoreAnswer ask(CompletableFuture<StoreAnswer> answer) throws Exception {
+        return answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        keepers.values().forEach(StoreKeeper::close);
+        peers.close();
+        links.forEach(Relay::close);
+    }
+}

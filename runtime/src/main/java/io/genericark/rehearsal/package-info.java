@@ -1,8 +1,0 @@
-/**
- * The results of {@code ark rehearse} on one node, and what got worse since the rehearsals before. {@code io.genericark.node.RehearsalRounds}
- * runs them.
- *
- * <p>Read {@link io.genericark.rehearsal.RehearsalLog} first. Only {@link io.genericark.rehearsal.RehearsalFile} is not pure.
- */
-@org.jspecify.annotations.NullMarked
-package io.genericark.rehearsal;

@@ -1,3 +1,0 @@
-/** Who may depend on whom, held by a machine. */
-@org.jspecify.annotations.NullMarked
-package io.genericark.architecture;

@@ -1,0 +1,143 @@
+package io.genericark.store;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.state.StoreVote;
+import io.genericark.keys.ClusterKey;
+import io.genericark.keys.ClusterKeys;
+import io.genericark.keys.Envelope;
+import io.genericark.store.voter.VoterState;
+import io.genericark.store.voter.VoterStateFormat;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** The bytes of the shared object: a line with the format, then the compressed record in an {@link Envelope}. */
+public final class StoreFormat {
+    private static final int VERSION = 1;
+    private static final byte[] HEADER = ("ark.store/" + VERSION + "\n").getBytes(StandardCharsets.US_ASCII);
+    private static final Pattern ANY_HEADER = Pattern.compile("ark\\.store/(\\d{1,9})\n");
+    private static final int LONGEST_HEADER = 20;
+    private static final String NOBODY = "";
+
+    private final String location;
+    private final ClusterKeys keys;
+
+    /**
+     * What was read.
+     *
+     * @param key the cluster key that has sealed it
+     */
+    public record Opened(StoreRecord record, ClusterKey key) {}
+
+    /**
+     * Reads and writes the object of one cluster.
+     *
+     * @param location for messages
+     */
+    public StoreFormat(String location, ClusterKeys keys) {
+        this.location = location;
+        this.keys = keys;
+    }
+
+    /** Different each time, even for the same record. */
+    public ByteBuffer seal(StoreRecord record, ClusterKey key) {
+        var envelope = Envelope.seal(key, HEADER, compressed(record));
+        return ByteBuffer.allocate(HEADER.length + envelope.length)
+                .put(HEADER)
+                .put(envelope)
+                .flip()
+                .asReadOnlyBuffer();
+    }
+
+    /**
+     * Reads what a node of this cluster has written.
+     *
+     * @throws StoreException when it is anything else
+     */
+    public Opened open(ByteBuffer content) throws StoreException {
+        var bytes = new byte[content.remaining()];
+        content.duplicate().get(bytes);
+        checkHeader(bytes);
+        return switch (Envelope.open(keys, HEADER, Arrays.copyOfRange(bytes, HEADER.length, bytes.length))) {
+            case Envelope.Opened.Genuine genuine ->
+                new Opened(record(genuine.content().array()), genuine.key());
+            case Envelope.Opened.OtherKey _ ->
+                throw refused(
+                        "it was written with a cluster key that this node does not have",
+                        "give all nodes the same key file; if the object belongs to another cluster, configure"
+                                + " another one for this cluster");
+            case Envelope.Opened.Damaged _ -> throw damaged();
+        };
+    }
+
+    private void checkHeader(byte[] bytes) throws StoreException {
+        var start = new String(bytes, 0, Math.min(bytes.length, LONGEST_HEADER), StandardCharsets.ISO_8859_1);
+        var header = ANY_HEADER.matcher(start);
+        if (!header.lookingAt()) {
+            throw refused(
+                    "it was not written by Generic ARK",
+                    "configure an object that nothing else uses, or remove this one");
+        }
+        var version = Objects.requireNonNull(header.group(1));
+        if (Integer.parseInt(version) != VERSION) {
+            throw refused(
+                    "its format ark.store/" + version + " is not ark.store/" + VERSION + ", which this node knows",
+                    "install the version of Generic ARK that the other node has");
+        }
+    }
+
+    private StoreException damaged() {
+        return refused(
+                "its content has changed since a node wrote it",
+                "put its newest version back, or, while both nodes run: ark store renew");
+    }
+
+    private StoreException refused(String why, String next) {
+        return StoreException.unavailable(
+                Diagnostic.error("the shared object " + location + " cannot be used", why, next));
+    }
+
+    private static byte[] compressed(StoreRecord record) {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(new GZIPOutputStream(bytes))) {
+            out.writeLong(record.store().getMostSignificantBits());
+            out.writeLong(record.store().getLeastSignificantBits());
+            out.writeLong(record.writes());
+            var holder = record.vote().of();
+            out.writeUTF(holder == null ? NOBODY : holder.value());
+            out.writeLong(record.vote().number());
+            out.writeBoolean(record.vote().fromRest());
+            out.writeLong(record.vote().votersVersion());
+            VoterStateFormat.write(record.raft(), out);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory does not fail", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private StoreRecord record(byte[] compressed) throws StoreException {
+        try (var in = new DataInputStream(new GZIPInputStream(new ByteArrayInputStream(compressed)))) {
+            var store = new UUID(in.readLong(), in.readLong());
+            var writes = in.readLong();
+            var holder = in.readUTF();
+            var vote = new StoreVote(
+                    holder.equals(NOBODY) ? null : new NodeId(holder), in.readLong(), in.readBoolean(), in.readLong());
+            VoterState raft = VoterStateFormat.read(in);
+            return new StoreRecord(store, writes, vote, raft);
+        } catch (IOException | IllegalArgumentException e) {
+            throw damaged();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.genericark.store.aws;
+
+import io.genericark.http.Http;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The credentials of a container's role: a task of ECS, or a pod of EKS with Pod Identity. */
+final class ContainerCredentials {
+    private static final Duration WITHIN = Duration.ofSeconds(1);
+    private static final String OF_ECS = "http://169.254.170.2";
+
+    /** Where credentials may come from without TLS: this machine, and the agents of ECS and EKS. */
+    private static final Set<String> TRUSTED =
+            Set.of("localhost", "127.0.0.1", "[::1]", "169.254.170.2", "169.254.170.23", "[fd00:ec2::23]");
+
+    private ContainerCredentials() {}
+
+    /** Empty if this is no container with a role. */
+    static Optional<Credentials> find(AwsEnvironment environment) throws AwsAccessException, InterruptedException {
+        Optional<String> path = environment.variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI");
+        Optional<URI> url = path.isPresent()
+                ? path.map(it -> URI.create(OF_ECS + it))
+                : environment.url("AWS_CONTAINER_CREDENTIALS_FULL_URI");
+        return url.isEmpty() ? Optional.empty() : Optional.of(ask(environment, url.get()));
+    }
+
+    private static Credentials ask(AwsEnvironment environment, URI url)
+            throws AwsAccessException, InterruptedException {
+        if (!"https".equals(url.getScheme()) && !TRUSTED.contains(url.getHost())) {
+            throw AwsAccessException.noCredentials(
+                    "AWS_CONTAINER_CREDENTIALS_FULL_URI is " + url + ", and only " + TRUSTED + " are asked without TLS",
+                    "use an https URL");
+        }
+        try {
+            Http.Answer answer =
+                    environment.http().send(Http.Request.bodiless("GET", url, authorization(environment), WITHIN));
+            if (answer.status() == 200) {
+                return CredentialsJson.read(answer.text(), "the role of this container");
+            }
+            throw AwsAccessException.noCredentials(
+                    url + " answers " + answer.status(), "check the role of the task or pod");
+        } catch (IOException e) {
+            throw AwsAccessException.noCredentials(
+                    "no answer from " + url + " (" + e + ")", "check the ECS agent, or the EKS Pod Identity agent");
+        }
+    }
+
+    /** The token is read anew each time: EKS replaces the file. */
+    private static Map<String, String> authorization(AwsEnvironment environment) throws IOException {
+        Optional<String> file = environment.variable("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE");
+        Optional<String> token = file.isPresent()
+                ? Optional.of(Files.readString(Path.of(file.get())).strip())
+                : environment.variable("AWS_CONTAINER_AUTHORIZATION_TOKEN");
+        return token.map(value -> Map.of("authorization", value)).orElse(Map.of());
+    }
+}

@@ -1,0 +1,90 @@
+package io.genericark.store.aws;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.http.Http;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** The metadata service of this EC2 instance, version 2 only: a token first, then values with it. Blocks for some seconds at most. */
+final class InstanceMetadata {
+    private static final Duration WITHIN = Duration.ofSeconds(1);
+    private static final String ROLES = "iam/security-credentials/";
+
+    private final AwsEnvironment environment;
+
+    InstanceMetadata(AwsEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** The address that the variables of the AWS SDKs name, or else the fixed one. */
+    URI endpoint() throws AwsAccessException {
+        boolean byIpv6 = environment
+                .variable("AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE")
+                .filter("IPv6"::equalsIgnoreCase)
+                .isPresent();
+        return environment
+                .url("AWS_EC2_METADATA_SERVICE_ENDPOINT")
+                .orElse(URI.create(byIpv6 ? "http://[fd00:ec2::254]" : "http://169.254.169.254"));
+    }
+
+    Credentials credentials() throws AwsAccessException, InterruptedException {
+        String token = token();
+        String role = value(token, ROLES)
+                .flatMap(names -> names.lines().findFirst())
+                .orElseThrow(() -> AwsAccessException.noCredentials(
+                        "this instance has no IAM role",
+                        "attach an instance profile whose role may read and write the object"));
+        String json = value(token, ROLES + role)
+                .orElseThrow(() -> AwsAccessException.noCredentials(
+                        "the metadata service has no keys for the role " + role, "attach the instance profile again"));
+        return CredentialsJson.read(json, "the role " + role + " of this instance");
+    }
+
+    String region() throws AwsAccessException, InterruptedException {
+        return value(token(), "placement/region")
+                .orElseThrow(() -> new AwsAccessException(problem("it does not know the region")));
+    }
+
+    private String token() throws AwsAccessException, InterruptedException {
+        if (environment.isTrue("AWS_EC2_METADATA_DISABLED")) {
+            throw AwsAccessException.noCredentials(
+                    "none are configured, and AWS_EC2_METADATA_DISABLED forbids to ask the metadata service",
+                    "set AWS_PROFILE or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for the node's service, or unset"
+                            + " AWS_EC2_METADATA_DISABLED");
+        }
+        return send("PUT", "/latest/api/token", Map.of("x-aws-ec2-metadata-token-ttl-seconds", "60"))
+                .orElseThrow(() -> new AwsAccessException(problem("it has no version 2")));
+    }
+
+    private Optional<String> value(String token, String path) throws AwsAccessException, InterruptedException {
+        return send("GET", "/latest/meta-data/" + path, Map.of("x-aws-ec2-metadata-token", token));
+    }
+
+    /** Empty if there is no such value. */
+    private Optional<String> send(String method, String path, Map<String, String> headers)
+            throws AwsAccessException, InterruptedException {
+        URI url = URI.create(endpoint() + path);
+        try {
+            Http.Answer answer = environment.http().send(Http.Request.bodiless(method, url, headers, WITHIN));
+            return switch (answer.status()) {
+                case 200 -> Optional.of(answer.text().strip()).filter(text -> !text.isEmpty());
+                case 404 -> Optional.empty();
+                default -> throw new AwsAccessException(problem(url + " answers " + answer.status()));
+            };
+        } catch (IOException e) {
+            throw new AwsAccessException(problem("no answer from " + url + " (" + e + ")"), e);
+        }
+    }
+
+    private static Diagnostic problem(String why) {
+        return Diagnostic.error(
+                "the instance metadata service cannot be used",
+                why,
+                "on EC2, enable IMDSv2 for this instance (in a container with HttpPutResponseHopLimit=2); elsewhere, set"
+                        + " AWS_REGION, and AWS_PROFILE or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, for the node's"
+                        + " service");
+    }
+}

@@ -1,0 +1,113 @@
+package io.genericark.store.s3;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.http.Http;
+import io.genericark.store.aws.AwsAccessException;
+import io.genericark.store.aws.AwsEnvironment;
+import io.genericark.store.aws.Credentials;
+import io.genericark.store.aws.CurrentCredentials;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Signs requests for one object, sends each once, and says what the answer means. Thread-safe; blocks. */
+final class S3Requests {
+    /** How long a request may be under way, longer than anybody waits for it: it may still be done. */
+    private static final Duration LIFETIME = Duration.ofSeconds(10);
+
+    private final S3Address address;
+    private final AwsEnvironment environment;
+    private final CurrentCredentials credentials;
+    private final S3Problems problems;
+    private volatile @Nullable S3Target known;
+    private volatile String service = "the service";
+
+    S3Requests(S3Address address, AwsEnvironment environment) {
+        this.address = address;
+        this.environment = environment;
+        this.credentials = new CurrentCredentials(environment, address.profile());
+        this.problems = new S3Problems(address, environment.clock());
+    }
+
+    /**
+     * Sends one request.
+     *
+     * @param method GET or PUT
+     * @param condition the header with the condition, by its name in lower case; empty for none
+     */
+    Reply send(String method, Map<String, String> condition, ByteBuffer body) {
+        try {
+            S3Target target = target();
+            Credentials used = credentials.get();
+            Http.Answer answer = send(method, condition, body, target, used);
+            if (isDone(answer)) {
+                return new Reply.Done(answer);
+            }
+            S3Error error = S3Error.of(answer);
+            Credentials others = error.isAboutCredentials() ? credentials.insteadOf(used) : used;
+            if (!others.equals(used)) {
+                used = others;
+                answer = send(method, condition, body, target, used);
+                error = S3Error.of(answer);
+            }
+            return isDone(answer) ? new Reply.Done(answer) : judge(method, target, used, error);
+        } catch (AwsAccessException e) {
+            return new Reply.Open(e.problem());
+        } catch (IOException e) {
+            return new Reply.Open(problems.unanswered(method, e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Reply.Open(Diagnostic.error("the request was interrupted", "", ""));
+        }
+    }
+
+    /** Found with the first request, because it may need the metadata service. */
+    private S3Target target() throws AwsAccessException, InterruptedException {
+        S3Target target = known;
+        if (target == null) {
+            target = S3Target.of(address, environment);
+            known = target;
+        }
+        return target;
+    }
+
+    private Http.Answer send(
+            String method, Map<String, String> condition, ByteBuffer body, S3Target target, Credentials used)
+            throws IOException, InterruptedException {
+        Map<String, String> headers = SigV4.sign(
+                method,
+                target.url(),
+                condition,
+                body,
+                used,
+                target.region(),
+                environment.clock().instant());
+        Http.Answer answer = environment.http().send(new Http.Request(method, target.url(), headers, body, LIFETIME));
+        service = answer.header("server").map(name -> name + " at ").orElse("")
+                + target.url().getAuthority();
+        return answer;
+    }
+
+    /** Such as {@code MinIO at minio.example:9000}. */
+    String service() {
+        return service;
+    }
+
+    private static boolean isDone(Http.Answer answer) {
+        return answer.status() == 200 || answer.status() == 304;
+    }
+
+    private Reply judge(String method, S3Target target, Credentials used, S3Error error) {
+        if (error.status() == 412) {
+            return new Reply.OtherVersion();
+        }
+        if (error.isMissingObject()) {
+            return new Reply.Missing();
+        }
+        return error.isPassing()
+                ? new Reply.Open(problems.passing(method, error))
+                : new Reply.Refused(problems.refused(method, target, used, error));
+    }
+}

@@ -1,0 +1,175 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.kit.KitOverride;
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.state.NodeMode;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.KitLoading;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.syntax.ShownValues;
+import io.genericark.shell.definition.Change;
+import io.genericark.shell.definition.ChangePlan;
+import io.genericark.shell.definition.ChangePlan.NewParameters;
+import io.genericark.shell.definition.Definition;
+import io.genericark.shell.definition.ImpossibleChangeException;
+import io.genericark.shell.definition.Kept;
+import io.genericark.shell.definition.Surplus;
+import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.render.ChangesText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.Names;
+import io.genericark.shell.view.Progress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+
+/** Finds, shows and makes the changes that bring a cluster to a definition. */
+final class ChangePlans {
+    private record Row(Change.Kind kind, String subject, String text) {}
+
+    private record Document(List<Row> changes, List<Kept> kept, List<Step> steps, SortedSet<Tag> outdated) {}
+
+    private final Ark ark;
+    private final String file;
+    private final String again;
+
+    /**
+     * For one definition.
+     *
+     * @param file what it is called
+     * @param again the command that continues after an interruption
+     */
+    ChangePlans(Ark ark, String file, String again) {
+        this.ark = ark;
+        this.file = file;
+        this.again = again;
+    }
+
+    /** The changes; fails if the cluster would refuse one of them. */
+    static ChangePlan find(ClusterSnapshot look, Definition wanted, Surplus surplus, NewParameters parameters) {
+        Plans.requireQuorum(look);
+        try {
+            var plan =
+                    ChangePlan.of(look.state(), look.report().node(), wanted, surplus, parameters, new ShownValues());
+            plan.changes().forEach(change -> Plans.requireHeard(look, change.command()));
+            return plan;
+        } catch (ImpossibleChangeException e) {
+            throw new CommandFailure(
+                    e.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED,
+                    Message.of("{}\nNothing was done.", e.getMessage()));
+        }
+    }
+
+    String text(ChangePlan plan) {
+        return ChangesText.of(plan, file, ark.console().page());
+    }
+
+    /** Prints the plan as the command's result. */
+    int print(ClusterSnapshot look, ChangePlan plan) {
+        ark.print(
+                () -> ark.banner(look) + (plan.changes().isEmpty() ? unchanged() : "") + text(plan),
+                () -> Json.document("ark.cluster-plan/1", look, "plan", document(plan)),
+                () -> subjects(plan));
+        return plan.changes().isEmpty() ? Exit.OK.code() : Exit.HAS_CHANGES.code();
+    }
+
+    private String unchanged() {
+        return "nothing to do: the cluster is as " + file + " defines it\n";
+    }
+
+    private static List<String> subjects(ChangePlan plan) {
+        return plan.changes().stream().map(Change::subject).distinct().toList();
+    }
+
+    private static Document document(ChangePlan plan) {
+        return new Document(
+                plan.changes().stream()
+                        .map(each -> new Row(each.kind(), each.subject(), each.text()))
+                        .toList(),
+                plan.kept(),
+                plan.steps(),
+                plan.outdated());
+    }
+
+    /** Makes the changes in their order, and prints the result. Each one that others build on is waited for, whatever the options say. */
+    int make(ClusterSnapshot look, ChangePlan plan, WaitOptions wait) throws InterruptedException {
+        var made = 0;
+        var started = new ArrayList<Tag>();
+        try {
+            for (var change : plan.changes()) {
+                submit(change.command(), wait);
+                if (change.command() instanceof Command.Restore(Tag tag, var _, var _)) {
+                    started.add(tag);
+                }
+                made++;
+            }
+        } catch (CommandFailure e) {
+            throw new CommandFailure(e.exit(), Message.of("{}\n{}", e.getMessage(), progress(made, plan)));
+        } catch (InterruptedException e) {
+            ark.tell(progress(made, plan));
+            throw e;
+        }
+        var exit = wait.waits() ? await(started, wait) : Exit.OK;
+        if (!plan.outdated().isEmpty()) {
+            var first = plan.outdated().first();
+            ark.tell(Message.of(
+                    "note: {} will run with earlier parameters until the next restore. Next: ark resource set {} --now",
+                    Names.of(plan.outdated()),
+                    first));
+        }
+        ark.print(
+                () -> plan.changes().isEmpty() ? unchanged() : "the cluster is now as " + file + " defines it\n",
+                () -> Json.document("ark.cluster-apply/1", look, "plan", document(plan)),
+                () -> subjects(plan));
+        return exit.code();
+    }
+
+    private String progress(int made, ChangePlan plan) {
+        return made + " of " + plan.changes().size() + " changes were made. Next, to make the others: " + again;
+    }
+
+    private void submit(Command command, WaitOptions wait) throws InterruptedException {
+        var submitter = new CommandSubmitter(ark);
+        if (command instanceof Command.PushKit push) {
+            var helpers = push.files().stream().skip(1).map(PushedFile::path).toList();
+            submitter.quietly(
+                    new AdminRequest.PushKit(push.name(), helpers, push.to(), CommandSubmitter.SUBMIT_MILLIS), wait);
+            new KitLoading(ark, wait).await(push.name(), push.to());
+        } else if (command instanceof Command.Switchover(Tag tag, NodeId to, String _, KitOverride _)) {
+            submitter.quietly(command, wait, look -> Progress.toService(look, tag, to));
+        } else if (command instanceof Command.Restart(Tag tag)) {
+            submitter.quietly(command, wait, look -> Progress.toService(look, tag, null));
+        } else if (command instanceof Command.Remove(Tag tag)) {
+            submitter.quietly(command, wait, look -> Progress.outOfService(look, tag));
+        } else if (command instanceof Command.SetMode(NodeId node, NodeMode mode) && mode == NodeMode.STANDBY) {
+            submitter.quietly(command, wait, look -> Progress.empty(look, node));
+        } else {
+            submitter.quietly(command);
+        }
+    }
+
+    /** All have been started already; one that fails does not keep the others from being waited for. */
+    private Exit await(List<Tag> started, WaitOptions wait) throws InterruptedException {
+        var exit = Exit.OK;
+        for (var tag : started) {
+            try {
+                new CommandSubmitter(ark).await(wait, look -> Progress.toService(look, tag, null));
+            } catch (CommandFailure e) {
+                ark.tell(Message.of("ark: {}", e.getMessage()));
+                exit = e.exit();
+            }
+        }
+        return exit;
+    }
+}

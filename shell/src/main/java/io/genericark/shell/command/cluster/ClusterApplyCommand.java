@@ -1,0 +1,97 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.resource.Resource;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.definition.ChangePlan.NewParameters;
+import io.genericark.shell.definition.Surplus;
+import io.genericark.shell.line.WrittenCommand;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "apply",
+        description = {
+            "Brings the cluster to a definition: a file of commands as ark cluster export prints them. Shows the changes,"
+                    + " and asks before anything is stopped, moved or deleted.",
+            "What the cluster has and the file lacks stays, and is named. After an interruption, repeat the command."
+        })
+final class ClusterApplyCommand implements Callable<Integer> {
+    private final Ark ark;
+    private final DefinitionFile.Grammar grammar;
+
+    @Parameters(paramLabel = "FILE", description = "the definition")
+    private Path file = Path.of("");
+
+    @Option(names = "--plan", description = "only show the changes; exit code 10 if there are any")
+    private boolean plan;
+
+    @Option(names = "--delete", description = "delete what the file lacks, so that the cluster is exactly as defined")
+    private boolean delete;
+
+    @Option(
+            names = "--now",
+            description = "restart running resources whose parameters change; default: at their next restore")
+    private boolean now;
+
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    ClusterApplyCommand(Ark ark, DefinitionFile.Grammar grammar) {
+        this.ark = ark;
+        this.grammar = grammar;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var look = ark.node().look();
+        Plans.requireQuorum(look);
+        var wanted = DefinitionFile.read(file, look, new PaperKits(ark.node(), kits(look)), grammar);
+        var changes = ChangePlans.find(
+                look,
+                wanted,
+                delete ? Surplus.DELETE : Surplus.KEEP,
+                now ? NewParameters.NOW : NewParameters.AT_NEXT_RESTORE);
+        var plans = new ChangePlans(ark, file.toString(), again());
+        if (plan) {
+            return plans.print(look, changes);
+        }
+        var text = plans.text(changes).stripTrailing();
+        if (!text.isEmpty()) {
+            ark.tell(text);
+        }
+        if (changes.interrupts() && !yes && !ark.console().confirms("Continue?")) {
+            ark.tell("nothing was done");
+            return Exit.FAILED.code();
+        }
+        return plans.make(look, changes, wait);
+    }
+
+    /** A resource that exists may have a kit that this node lacks. */
+    private static Set<String> kits(ClusterSnapshot look) {
+        return look.state().resources().values().stream().map(Resource::kit).collect(Collectors.toSet());
+    }
+
+    private String again() {
+        var command = new WrittenCommand("ark", "cluster", "apply", file.toString());
+        if (delete) {
+            command.word("--delete");
+        }
+        if (now) {
+            command.word("--now");
+        }
+        return command.toString();
+    }
+}

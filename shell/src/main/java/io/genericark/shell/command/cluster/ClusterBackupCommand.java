@@ -1,0 +1,185 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.build.Version;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.kit.KitVersion;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.shell.backup.Backup;
+import io.genericark.shell.backup.Backup.SavedKit;
+import io.genericark.shell.backup.BackupText;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.definition.Definition;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.QuorumView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "backup",
+        description = {
+            "Writes what the cluster needs to come back on other machines: its definition, the script kits of this node,"
+                    + " and versions. Only you can read the file.",
+            "Not in it: the cluster key, secrets, jars, and the configuration of nodes."
+        })
+final class ClusterBackupCommand implements Callable<Integer> {
+    private record Written(String file, int resources, List<String> kits, List<String> missing) {}
+
+    private final Ark ark;
+
+    @Parameters(paramLabel = "FILE", description = "must not exist yet")
+    private Path file = Path.of("");
+
+    ClusterBackupCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        if (Files.exists(file)) {
+            throw taken();
+        }
+        var look = ark.node().look();
+        if (!look.hasQuorum()) {
+            ark.tell(QuorumView.of(look).warning());
+        }
+        var definition = Definition.of(look.state());
+        var scripts = ark.node().kitFiles();
+        var backup = backup(look, definition, scripts);
+        write(BackupText.of(backup));
+        var written = written(look, backup, scripts);
+        ark.print(
+                () -> "wrote " + file + ": " + count(written.resources(), "resource") + ", "
+                        + count(written.kits().size(), "script kit") + "\n",
+                () -> Json.document("ark.cluster-backup/1", look, "written", written),
+                () -> List.of(file.toString()));
+        written.missing().forEach(each -> ark.tell(Message.of("note: not in the backup: {}", each)));
+        SecretNotes.of(definition).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
+        return Exit.OK.code();
+    }
+
+    private static String count(int number, String what) {
+        return number + " " + what + (number == 1 ? "" : "s");
+    }
+
+    private Backup backup(ClusterSnapshot look, Definition definition, AdminReply.KitFileList scripts) {
+        var nodes = new TreeMap<String, String>();
+        look.state()
+                .nodes()
+                .values()
+                .forEach(node -> nodes.put(node.id().value(), node.role().name()));
+        var kits = scripts.kits().stream()
+                .map(kit -> new SavedKit(
+                        kit.name(),
+                        kit.version(),
+                        version(look, look.report().node(), kit.name()).hash(),
+                        kit.files()))
+                .toList();
+        return new Backup(
+                look.state().cluster(),
+                Instant.ofEpochMilli(look.nowMillis())
+                        .truncatedTo(ChronoUnit.SECONDS)
+                        .toString(),
+                Version.TEXT,
+                nodes,
+                ClusterExportCommand.text(definition).lines().toList(),
+                kits,
+                others(look, kits));
+    }
+
+    /** As the node has last reported the kit. */
+    private static KitVersion version(ClusterSnapshot look, NodeId node, String kit) {
+        var report = look.state().kits().onNodes().get(node);
+        var none = new KitVersion("", "");
+        return report == null ? none : report.report().kits().getOrDefault(kit, none);
+    }
+
+    private static SortedMap<String, String> others(ClusterSnapshot look, List<SavedKit> saved) {
+        var others = new TreeMap<String, String>();
+        for (Resource resource : look.state().resources().values()) {
+            var kit = KitCompatibility.bare(resource.kit());
+            if (saved.stream().noneMatch(each -> each.name().equals(kit))) {
+                others.put(
+                        kit,
+                        resource.priorities().keySet().stream()
+                                .map(node -> version(look, node, kit).version())
+                                .filter(version -> !version.isEmpty())
+                                .findFirst()
+                                .orElse(""));
+            }
+        }
+        return others;
+    }
+
+    private Written written(ClusterSnapshot look, Backup backup, AdminReply.KitFileList scripts) {
+        var missing = new ArrayList<String>();
+        backup.others().forEach((kit, version) -> {
+            if (kit.indexOf(':') < 0) {
+                missing.add("kit " + (kit + " " + version).strip() + ", which is no script of this node");
+            }
+        });
+        scripts.leftOut().forEach(each -> missing.add(each.source() + ": " + each.reason()));
+        return new Written(
+                file.toString(),
+                look.state().resources().size(),
+                backup.kits().stream().map(SavedKit::name).toList(),
+                missing);
+    }
+
+    private void write(String text) {
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (FileAlreadyExistsException e) {
+            throw taken();
+        } catch (IOException e) {
+            throw unwritten(e);
+        }
+        try {
+            Files.writeString(file, text, StandardCharsets.US_ASCII);
+        } catch (IOException e) {
+            deleteQuietly();
+            throw unwritten(e);
+        }
+    }
+
+    /** Half a backup is worse than none. */
+    private void deleteQuietly() {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            ark.tell(Message.of("{} is incomplete and could not be deleted: {}", file, e));
+        }
+    }
+
+    private CommandFailure unwritten(IOException e) {
+        return new CommandFailure(
+                Exit.FAILED,
+                Message.of(
+                        "{} was not written: {}. Next: choose a file in an existing directory that you may write to",
+                        file,
+                        e));
+    }
+
+    private CommandFailure taken() {
+        return new CommandFailure(
+                Exit.USAGE, Message.of("{} already exists and is not overwritten. Next: choose another file", file));
+    }
+}

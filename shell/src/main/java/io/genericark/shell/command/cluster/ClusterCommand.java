@@ -1,0 +1,57 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.session.Exit;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "cluster",
+        description = "Commands for the cluster as a whole.",
+        subcommands = {
+            ClusterExportCommand.class,
+            ClusterApplyCommand.class,
+            ClusterBackupCommand.class,
+            ClusterRestoreCommand.class,
+            ClusterSetCommand.class,
+            ClusterUpgradeCommand.class,
+            ClusterKeyCommand.class
+        })
+public final class ClusterCommand {
+    private final Ark ark;
+
+    ClusterCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(
+            name = "form",
+            description =
+                    "Forms a new cluster when the nodes that knew the old one are gone for good; asks first. The first"
+                            + " cluster needs no command: it forms when all its nodes are up.")
+    int form(
+            @Option(
+                            names = "--new",
+                            required = true,
+                            description = "accept that all resources and settings of the old cluster are lost")
+                    boolean fresh,
+            @Option(names = "--yes", description = "do not ask") boolean yes) {
+        var question =
+                "A new cluster starts empty: you must create all resources again. Nodes that still have the state of"
+                        + " the old cluster do not join it. Form a new cluster?";
+        if (!yes && !ark.console().confirms(question)) {
+            ark.tell("nothing was done");
+            return Exit.FAILED.code();
+        }
+        var done = ark.node().formCluster();
+        ark.print(
+                () -> done.text() + "\n",
+                () -> Json.document("ark.cluster-form/1", new Formed(done.text())),
+                () -> List.of("cluster"));
+        return Exit.OK.code();
+    }
+
+    private record Formed(String text) {}
+}

@@ -1,0 +1,62 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.definition.Definition;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.QuorumView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "export",
+        description = {
+            "Prints the definition of the cluster as commands: resources, policies, dependencies, modes, pushed kits.",
+            "ark cluster apply FILE brings a cluster to it; ark -f FILE runs it on an empty cluster."
+        })
+final class ClusterExportCommand implements Callable<Integer> {
+    private static final String HEADING =
+            "# The definition of a cluster. To bring a cluster to it: ark cluster apply FILE\n";
+
+    /** @param secrets the names of secrets that parameters refer to */
+    private record Exported(List<String> commands, Set<String> secrets) {}
+
+    private final Ark ark;
+
+    ClusterExportCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var look = ark.node().look();
+        var definition = Definition.of(look.state());
+        if (!look.hasQuorum()) {
+            ark.tell(QuorumView.of(look).warning());
+        }
+        ark.print(
+                () -> text(definition),
+                () -> Json.document(
+                        "ark.cluster-export/1",
+                        look,
+                        "definition",
+                        new Exported(
+                                DefinitionText.commands(definition),
+                                SecretNotes.of(definition).named().keySet())),
+                () -> definition.resources().keySet().stream()
+                        .map(Object::toString)
+                        .toList());
+        return Exit.OK.code();
+    }
+
+    /** The definition as a file. */
+    static String text(Definition definition) {
+        var lines = new ArrayList<String>();
+        SecretNotes.of(definition).sentences().forEach(note -> lines.add("# " + note.replaceAll("\\R", " ")));
+        lines.addAll(DefinitionText.commands(definition));
+        return HEADING + String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
+    }
+}

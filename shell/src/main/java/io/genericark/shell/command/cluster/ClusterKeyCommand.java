@@ -1,0 +1,79 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.Message;
+import io.genericark.keys.NewKeyFile;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "key",
+        description = "Writes a new random cluster key into a file that only its owner can read.",
+        footer = {
+            "",
+            "Each node needs a copy; ark.cluster.key-file is its path.",
+            "To replace the key of a running cluster: docs/operate/security.md"
+        })
+final class ClusterKeyCommand implements Callable<Integer> {
+    private record Made(String file) {}
+
+    private final Ark ark;
+
+    @Parameters(paramLabel = "FILE", description = "path of the new file, such as /etc/ark/cluster.key")
+    private Path file = Path.of("");
+
+    @Option(names = "--overwrite", description = "replace an existing file; its key is lost")
+    private boolean overwrite;
+
+    ClusterKeyCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        write();
+        ark.print(
+                () -> file + "\n",
+                () -> Json.document("ark.cluster-key/1", new Made(file.toString())),
+                () -> List.of(file.toString()));
+        ark.tell(Message.of(
+                "Next: copy it to every other node of the cluster, for example: scp -p {} NODE:{}",
+                file,
+                file.toAbsolutePath()));
+        return Exit.OK.code();
+    }
+
+    private void write() {
+        try {
+            if (overwrite) {
+                NewKeyFile.overwrite(file);
+            } else {
+                NewKeyFile.create(file);
+            }
+        } catch (FileAlreadyExistsException e) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "{} already exists and a cluster may use its key; nothing was written. Next: choose another"
+                                    + " name, or add --overwrite",
+                            file));
+        } catch (NoSuchFileException e) {
+            var directory = file.toAbsolutePath().getParent();
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of("the directory {} does not exist. Next: mkdir -p {}", directory, directory));
+        } catch (IOException e) {
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot write the key: {}", e));
+        }
+    }
+}

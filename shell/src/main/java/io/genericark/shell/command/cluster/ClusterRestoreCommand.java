@@ -1,0 +1,267 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command.UnpushKit;
+import io.genericark.core.state.NodeRole;
+import io.genericark.shell.backup.Backup;
+import io.genericark.shell.backup.Backup.SavedKit;
+import io.genericark.shell.backup.BackupText;
+import io.genericark.shell.backup.UnreadableBackupException;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.KitLoading;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.UserFile;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.definition.ChangePlan;
+import io.genericark.shell.definition.ChangePlan.NewParameters;
+import io.genericark.shell.definition.Definition;
+import io.genericark.shell.definition.Surplus;
+import io.genericark.shell.line.Words;
+import io.genericark.shell.line.WrittenCommand;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.Names;
+import io.genericark.text.UnknownEncodingException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "restore",
+        description =
+                "Brings back a cluster from a backup: installs its script kits on the nodes, creates its resources, and"
+                        + " starts those that were in service. Shows the plan and asks first.")
+final class ClusterRestoreCommand implements Callable<Integer> {
+    /** A kit to be installed, and the nodes that lack it or have another version. */
+    private record Installation(SavedKit kit, List<NodeId> missing, List<NodeId> differing) {}
+
+    private final Ark ark;
+    private final DefinitionFile.Grammar grammar;
+
+    @Parameters(paramLabel = "FILE", description = "a file that ark cluster backup has written")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--node",
+            paramLabel = "OLD=NEW",
+            description = "the node that takes the place of one in the backup; may be repeated. OLD= for none")
+    private Map<String, String> places = new LinkedHashMap<>();
+
+    @Option(names = "--merge", description = "accept that the cluster has resources; the backup overrides them")
+    private boolean merge;
+
+    @Option(names = "--plan", description = "only show what would happen; exit code 10 if anything would change")
+    private boolean plan;
+
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    ClusterRestoreCommand(Ark ark, DefinitionFile.Grammar grammar) {
+        this.ark = ark;
+        this.grammar = grammar;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var backup = read();
+        var look = ark.node().look();
+        Plans.requireQuorum(look);
+        requireEmpty(look);
+        var wanted = definition(backup, look);
+        var kits = installations(backup, look);
+        var changes = find(look, wanted);
+        var plans = new ChangePlans(ark, file.toString(), again());
+        if (plan) {
+            tell(backup, kits, wanted);
+            var code = plans.print(look, changes);
+            return kits.isEmpty() ? code : Exit.HAS_CHANGES.code();
+        }
+        tell(backup, kits, wanted);
+        ark.tell(plans.text(changes).stripTrailing());
+        if (!yes && !ark.console().confirms("Restore this cluster?")) {
+            ark.tell("nothing was done");
+            return Exit.FAILED.code();
+        }
+        install(kits, wanted);
+        var now = ark.node().look();
+        return plans.make(now, find(now, wanted), wait);
+    }
+
+    private static ChangePlan find(ClusterSnapshot look, Definition wanted) {
+        return ChangePlans.find(look, wanted, Surplus.KEEP, NewParameters.AT_NEXT_RESTORE);
+    }
+
+    private Backup read() {
+        try {
+            return BackupText.parse(UserFile.read(file), file.toString());
+        } catch (UnknownEncodingException e) {
+            throw new CommandFailure(
+                    Exit.FAILED, Message.of("{} is not a backup of a cluster, or it is damaged: {}", file, e.what()));
+        } catch (UnreadableBackupException e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void requireEmpty(ClusterSnapshot look) {
+        var resources = look.state().resources().keySet();
+        if (!resources.isEmpty() && !merge) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "this cluster already has resources: {}. Nothing was done. Next, to add those of the backup,"
+                                    + " which overrides resources of the same name: {} --merge",
+                            Names.of(resources),
+                            again()));
+        }
+    }
+
+    // ---- nodes ----------------------------------------------------------------------------------------------------
+
+    /** What the backup defines, for the nodes of this cluster. */
+    private Definition definition(Backup backup, ClusterSnapshot look) {
+        var members = new TreeMap<NodeId, NodeRole>();
+        backup.nodes()
+                .forEach((node, role) ->
+                        members.put(new NodeId(node), role.equals("WITNESS") ? NodeRole.WITNESS : NodeRole.VOTER));
+        var used = new HashSet<String>();
+        backup.kits().forEach(kit -> used.add(kit.name()));
+        backup.definition().forEach(line -> kit(line).ifPresent(used::add));
+        var kits = new PaperKits(ark.node(), used);
+        var text = String.join("\n", backup.definition());
+        var old = DefinitionFile.of(
+                text, "the definition in " + file, new PaperCluster(look, members, kits), kits, grammar);
+        return old.onNodes(node -> place(node, look));
+    }
+
+    /** The kit that a line of a definition names. */
+    private static Optional<String> kit(String line) {
+        var words = Words.of(line.endsWith("\\") ? line.substring(0, line.length() - 1) : line);
+        if (words.size() > 3 && words.subList(0, 3).equals(List.of("cluster", "set", "fencing"))) {
+            return Optional.of(words.get(3));
+        }
+        var option = words.indexOf("--kit");
+        return option >= 0 && option + 1 < words.size() ? Optional.of(words.get(option + 1)) : Optional.empty();
+    }
+
+    /** The node of this cluster that takes the place of one in the backup; empty if none does. */
+    private Optional<NodeId> place(NodeId old, ClusterSnapshot look) {
+        var name = places.getOrDefault(old.value(), old.value());
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        var node = new NodeId(name);
+        if (!look.state().nodes().containsKey(node)) {
+            throw new CommandFailure(
+                    Exit.NOT_FOUND,
+                    Message.of(
+                            "this cluster has no node {}; it has {}. Nothing was done. Next: name the node that takes"
+                                    + " its place, or none: {} --node {}=NODE",
+                            node,
+                            Names.of(look.state().nodes().keySet()),
+                            again(),
+                            old));
+        }
+        return Optional.of(node);
+    }
+
+    // ---- kits -----------------------------------------------------------------------------------------------------
+
+    /** The kits of the backup that not every node has in the same version. */
+    private static List<Installation> installations(Backup backup, ClusterSnapshot look) {
+        var installations = new ArrayList<Installation>();
+        for (var kit : backup.kits()) {
+            var missing = new ArrayList<NodeId>();
+            var differing = new ArrayList<NodeId>();
+            for (var node : look.state().nodes().values()) {
+                var report = look.state().kits().onNodes().get(node.id());
+                var known = report == null ? null : report.report().kits().get(kit.name());
+                if (node.role() == NodeRole.WITNESS) {
+                    continue;
+                }
+                if (known == null) {
+                    missing.add(node.id());
+                } else if (kit.hash().isEmpty() || !kit.hash().equals(known.hash())) {
+                    differing.add(node.id());
+                }
+            }
+            if (!missing.isEmpty() || !differing.isEmpty()) {
+                installations.add(new Installation(kit, missing, differing));
+            }
+        }
+        return installations;
+    }
+
+    private void tell(Backup backup, List<Installation> kits, Definition wanted) {
+        ark.tell(
+                Message.of("backup of cluster {}, made {} by ark {}", backup.cluster(), backup.madeAt(), backup.ark()));
+        for (var each : kits) {
+            ark.tell(Message.of(
+                    "install  kit {}{}{}",
+                    (each.kit().name() + " " + each.kit().version()).strip(),
+                    each.missing().isEmpty() ? "" : Message.of(" on {}", Names.of(each.missing())),
+                    each.differing().isEmpty()
+                            ? ""
+                            : Message.of("; it replaces another version on {}", Names.of(each.differing()))));
+        }
+        backup.others().forEach((kit, version) -> {
+            if (kit.indexOf(':') < 0) {
+                ark.tell(Message.of(
+                        "note: kit {} is not in the backup. If a node lacks it: ark plugin install FILE",
+                        (kit + " " + version).strip()));
+            }
+        });
+        SecretNotes.of(wanted).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
+    }
+
+    /** Every node keeps its copy of a kit that was not distributed in the old cluster. */
+    private void install(List<Installation> kits, Definition wanted) throws InterruptedException {
+        var submitter = new CommandSubmitter(ark);
+        for (var each : kits) {
+            var kit = each.kit();
+            var push = wanted.pushed().get(kit.name());
+            submitter.quietly(
+                    new AdminRequest.InstallKit(
+                            kit.name(),
+                            push == null ? new TreeSet<>() : push.to(),
+                            kit.files(),
+                            CommandSubmitter.SUBMIT_MILLIS),
+                    wait);
+            if (push == null) {
+                submitter.quietly(new UnpushKit(kit.name()));
+            }
+        }
+        var loading = new KitLoading(ark, wait);
+        for (var each : kits) {
+            if (!each.missing().isEmpty()) {
+                loading.await(each.kit().name(), each.missing());
+            }
+        }
+    }
+
+    private String again() {
+        var command = new WrittenCommand("ark", "cluster", "restore", file.toString());
+        places.forEach((old, next) -> command.option("--node", old + "=" + next));
+        if (merge) {
+            command.word("--merge");
+        }
+        return command.toString();
+    }
+}

@@ -1,0 +1,113 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.command.Command.SetFencing;
+import io.genericark.core.command.Command.SetTiming;
+import io.genericark.core.state.FencingMode;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.KitNames;
+import io.genericark.shell.command.completion.TimingNames;
+import io.genericark.shell.command.syntax.FencingWords;
+import io.genericark.shell.command.syntax.TimingWords;
+import io.genericark.shell.view.FencingView;
+import io.genericark.shell.view.ReconfigurationView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "set", description = "Changes a setting of the whole cluster while its services run.")
+final class ClusterSetCommand {
+    private final Ark ark;
+
+    ClusterSetCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(
+            name = "timing",
+            description =
+                    "Changes how soon a node is declared lost. Every running node first checks that it can work with the"
+                            + " new timing. What is not given stays as it is, or follows from the profile.",
+            footer = {
+                "",
+                "Example: ark cluster set timing wan",
+                "         ark cluster set timing lease=4s fence=1s",
+                "The present values and what follows from them: ark config show --timing",
+                "What the measured delays allow: ark config timing --advise"
+            })
+    int timing(
+            @Parameters(
+                            paramLabel = "PROFILE|NAME=VALUE",
+                            arity = "1..*",
+                            completionCandidates = TimingNames.class,
+                            description = TimingWords.KNOWN)
+                    List<String> words,
+            @Mixin WaitOptions wait)
+            throws InterruptedException {
+        var given = new ArrayList<String>();
+        words.forEach(word -> given.addAll(List.of(word.split(",", -1))));
+        var wanted = TimingWords.parse(given, ark.node().look().state().timing());
+        return new CommandSubmitter(ark)
+                .service(new SetTiming(wanted), wait, look -> ReconfigurationView.timing(look, wanted));
+    }
+
+    @Command(
+            name = "fencing",
+            description = {
+                "Shuts a lost node down with a kit, so that nothing of it runs on. Returns when all nodes have checked whether"
+                        + " they could do it.",
+                "With the same kit, what is not given stays as it is; NAME= removes a parameter."
+            },
+            footer = {
+                "",
+                "Example: ark cluster set fencing ec2-fencing --mode before node-a/instance-id=i-0a1 node-b/instance-id=i-0b2",
+                "         ark cluster set fencing off"
+            })
+    int fencing(
+            @Parameters(
+                            index = "0",
+                            paramLabel = "KIT|off",
+                            completionCandidates = KitNames.class,
+                            description = "a kit with the ability fence; off: lost nodes are not shut down")
+                    String kit,
+            @Parameters(
+                            index = "1..*",
+                            arity = "0..*",
+                            paramLabel = "NAME=VALUE",
+                            description = "parameters of the kit; NODE/NAME=VALUE: to shut that node down")
+                    @Nullable
+                    List<String> words,
+            @Option(
+                            names = "--mode",
+                            paramLabel = "after|before",
+                            description =
+                                    "before: other nodes take over only when the lost node is confirmed off; after: as soon as"
+                                            + " its lease has ended. Default: after")
+                    @Nullable
+                    FencingMode mode,
+            @Option(
+                            names = "--attempt",
+                            paramLabel = "TIME",
+                            description = "how long one attempt may take until the machine is off; default: 10m")
+                    @Nullable
+                    Duration attempt,
+            @Mixin WaitOptions wait)
+            throws InterruptedException {
+        var settings = kit.equals("off")
+                ? null
+                : FencingWords.parse(
+                        KitCheck.find(ark.node().kitsToUse(kit), kit),
+                        words == null ? List.of() : words,
+                        mode,
+                        attempt == null ? null : attempt.toMillis(),
+                        ark.node().look().state());
+        return new CommandSubmitter(ark).service(new SetFencing(settings), wait, FencingView::checked);
+    }
+}

@@ -1,0 +1,51 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command.FinishUpgrade;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.session.Exit;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "upgrade",
+        description =
+                "Ends a rolling upgrade, when all nodes run the new version; asks first. Until then each node can go back"
+                        + " to the earlier version, and commands that only the new version knows are refused.")
+final class ClusterUpgradeCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Option(
+            names = "--skip",
+            split = ",",
+            paramLabel = "NODE",
+            completionCandidates = NodeNames.class,
+            description = "a node that does not run now; it must have the new version when it starts again")
+    private List<NodeId> skipped = List.of();
+
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    ClusterUpgradeCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var look = ark.node().look();
+        skipped.forEach(node -> Found.node(look, node));
+        var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
+        if (!yes && !ark.console().confirms(question)) {
+            ark.tell("nothing was done");
+            return Exit.FAILED.code();
+        }
+        // the node knows the level, and whether all nodes read it
+        return new CommandSubmitter(ark).now(new FinishUpgrade(0, new TreeSet<>(skipped)));
+    }
+}

@@ -1,0 +1,85 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.render.TimingAdviceText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.EachNode;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.TimingAdviceView;
+import io.genericark.timing.DelayHistory;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "config", description = "Shows the configuration of this node, and advises on timing.")
+public final class ConfigCommand {
+    private final Ark ark;
+
+    ConfigCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(name = "show", description = "Shows the effective configuration, or the timing budget.")
+    int show(@Option(names = "--timing", description = "show the timing budget instead") boolean timing) {
+        var configured = ark.node().configuration();
+        ark.print(
+                () -> (timing ? configured.timing() : configured.configuration()).stripTrailing() + "\n",
+                () -> Json.document("ark.config/1", configured),
+                List::of);
+        return Exit.OK.code();
+    }
+
+    @Command(
+            name = "timing",
+            description = {
+                "Shows the timing budget, or advises the shortest lease that would have caused no false failover.",
+                "Changes nothing. With --advise, exit code 3 if a node did not answer."
+            })
+    int timing(
+            @Option(names = "--advise", description = "propose a timing from the delays that all nodes have measured")
+                    boolean advise,
+            @Option(
+                            names = "--since",
+                            paramLabel = "TIME",
+                            description = "with --advise: only delays from this long ago, in whole hours; default: 28d")
+                    @Nullable
+                    Duration since)
+            throws InterruptedException {
+        if (advise) {
+            return advise(since == null ? DelayHistory.KEPT : since);
+        }
+        if (since != null) {
+            throw new CommandFailure(
+                    Exit.USAGE, "--since needs --advise. Next: ark config timing --advise --since TIME");
+        }
+        return show(true);
+    }
+
+    private int advise(Duration since) throws InterruptedException {
+        var look = ark.node().look();
+        if (!look.state().isFormed()) {
+            throw new CommandFailure(Exit.FAILED, "nothing is measured before there is a cluster. Next: ark status");
+        }
+        var from = Math.max(0, look.nowMillis() - since.toMillis());
+        var found = EachNode.ask(
+                look.state().nodes().keySet(),
+                each -> ark.node()
+                        .ofNode(new AdminRequest.Measurements(each, from), AdminReply.Measured.class)
+                        .delays());
+        var advice = TimingAdviceView.of(look.state(), found.answers());
+        ark.print(
+                () -> new TimingAdviceText(ark.console().page(), ZoneId.systemDefault()).text(advice),
+                () -> Json.document("ark.timing-advice/1", look, "advice", advice),
+                List::of);
+        found.missing()
+                .forEach((node, why) -> ark.tell(Message.of("note: no measurements of {}: {}", node, why.message())));
+        return (found.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
+    }
+}

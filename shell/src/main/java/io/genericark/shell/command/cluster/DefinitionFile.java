@@ -1,0 +1,171 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.Message;
+import io.genericark.shell.command.common.UserFile;
+import io.genericark.shell.definition.Definition;
+import io.genericark.shell.line.ScriptLines;
+import io.genericark.shell.line.Words;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Console;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.NodeAccess;
+import io.genericark.shell.session.Time;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.text.UnknownEncodingException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+
+/** Reads a file of commands as a definition: what an empty cluster would be after them. Changes nothing. */
+public final class DefinitionFile {
+    private static final String ANYWAY = "|| true";
+    private static final String NO_WAIT = "--no-wait";
+
+    /** The commands that define something, by the command that they belong to. */
+    private static final Map<String, Set<String>> DEFINING = Map.of(
+            "resource",
+            Set.of("create", "set", "unset", "depend", "undepend", "extend", "unextend", "delete", "maintenance"),
+            "node",
+            Set.of("standby", "resume", "maintenance", "set"),
+            "kit",
+            Set.of("push", "unpush"),
+            "cluster",
+            Set.of("set"),
+            "restore",
+            Set.of(),
+            "remove",
+            Set.of());
+
+    /** Those that would wait for their result. */
+    private static final Set<String> WAITING =
+            Set.of("restore", "remove", "kit push", "node standby", "resource set", "cluster set");
+
+    private final PaperCluster cluster;
+    private final PaperKits kits;
+    private final String name;
+    private final StringWriter err = new StringWriter();
+
+    /** One for all lines: to build it takes longer than to run a command. */
+    private final CommandLine commands;
+
+    /** Builds the command line of all commands, for commands that ask this node whatever their options say. */
+    public interface Grammar {
+        CommandLine on(NodeAccess node, Console console);
+    }
+
+    private DefinitionFile(PaperCluster cluster, PaperKits kits, String name, Grammar grammar) {
+        this.cluster = cluster;
+        this.kits = kits;
+        this.name = name;
+        var console = Console.plain(new PrintWriter(Writer.nullWriter()), new PrintWriter(err, true), Time.SYSTEM);
+        commands = grammar.on(new NodeAccess(cluster, Time.SYSTEM), console);
+    }
+
+    /** Reads a file; every problem is a {@link CommandFailure} that names the line. */
+    static Definition read(Path file, ClusterSnapshot look, PaperKits kits, Grammar grammar) {
+        try {
+            return of(UserFile.read(file), file.toString(), look, kits, grammar);
+        } catch (UnknownEncodingException e) {
+            throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * The definition in a text.
+     *
+     * @param name what messages call it
+     */
+    static Definition of(String text, String name, ClusterSnapshot look, PaperKits kits, Grammar grammar) {
+        return of(text, name, new PaperCluster(look, kits), kits, grammar);
+    }
+
+    /** The same, run on this cluster. */
+    static Definition of(String text, String name, PaperCluster cluster, PaperKits kits, Grammar grammar) {
+        return new DefinitionFile(cluster, kits, name, grammar)
+                .run(new ScriptLines(new BufferedReader(new StringReader(text))));
+    }
+
+    private Definition run(ScriptLines script) {
+        try {
+            for (var line = script.next(); line.isPresent(); line = script.next()) {
+                if (!line.get().isEmpty()) {
+                    run(line.get());
+                }
+            }
+            return cluster.definition();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // a text in memory has none
+        }
+    }
+
+    private void run(ScriptLines.ScriptLine line) {
+        var text = line.text().strip();
+        var anyway = text.endsWith(ANYWAY);
+        var words = words(line, anyway ? text.substring(0, text.length() - ANYWAY.length()) : text);
+        requireDefining(line, words);
+        kits.expect(words);
+        err.getBuffer().setLength(0);
+        var code = commands.execute(words.toArray(String[]::new));
+        if (code != Exit.OK.code() && !anyway) {
+            throw failure(line, exit(code), err.toString().strip().replaceFirst("^ark: ", ""));
+        }
+    }
+
+    private List<String> words(ScriptLines.ScriptLine line, String text) {
+        try {
+            var words = new ArrayList<>(Words.of(text));
+            if (isWaiting(words) && !words.contains(NO_WAIT)) {
+                words.add(NO_WAIT);
+            }
+            return words;
+        } catch (IllegalArgumentException e) {
+            throw failure(line, Exit.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean isWaiting(List<String> words) {
+        return words.stream().limit(1).anyMatch(WAITING::contains)
+                || WAITING.contains(words.stream().limit(2).collect(Collectors.joining(" ")));
+    }
+
+    private void requireDefining(ScriptLines.ScriptLine line, List<String> words) {
+        var command = words.isEmpty() ? "" : words.getFirst();
+        var own = Optional.ofNullable(DEFINING.get(command));
+        if (own.isEmpty()
+                || (!own.get().isEmpty() && (words.size() < 2 || !own.get().contains(words.get(1))))) {
+            throw failure(
+                    line,
+                    Exit.USAGE,
+                    "'"
+                            + String.join(" ", words.subList(0, Math.min(2, words.size())))
+                                    .replaceAll("\\p{Cntrl}", " ")
+                            + "' defines nothing of a cluster. Such a file has commands as ark cluster export prints"
+                            + " them. Next: remove the line, or run the file as it is: ark -f " + name);
+        }
+    }
+
+    private CommandFailure failure(ScriptLines.ScriptLine line, Exit exit, String text) {
+        return new CommandFailure(exit, Message.of("{}:{}: {}\nNothing was done.", name, line.number(), text));
+    }
+
+    private static Exit exit(int code) {
+        for (var exit : Exit.values()) {
+            if (exit.code() == code) {
+                return exit;
+            }
+        }
+        return Exit.FAILED;
+    }
+}

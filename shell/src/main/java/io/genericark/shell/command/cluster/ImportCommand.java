@@ -1,0 +1,91 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.Message;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.UserFile;
+import io.genericark.shell.lifekeeper.LifeKeeperTranslation;
+import io.genericark.shell.migration.Remark;
+import io.genericark.shell.migration.Translation;
+import io.genericark.shell.migration.UnreadableConfigurationException;
+import io.genericark.shell.pacemaker.CibTranslation;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.text.UnknownEncodingException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "import",
+        description = {
+            "Translates the configuration of a Pacemaker or LifeKeeper cluster into commands, and prints them."
+                    + " Contacts no node.",
+            "Comments at the end name everything that was not translated, with its line."
+        },
+        footer = {
+            "",
+            "On the old cluster:  cibadmin --query > old.txt                  (Pacemaker)",
+            "                     /opt/LifeKeeper/bin/lcdstatus > old.txt     (LifeKeeper, where the services run)",
+            "Then:                ark import old.txt > cluster.ark",
+            "On the new one:      ark cluster apply cluster.ark --plan"
+        })
+public final class ImportCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(paramLabel = "FILE", description = "what cibadmin --query or lcdstatus has printed")
+    private Path file = Path.of("");
+
+    ImportCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var translation = read();
+        ark.print(() -> text(translation), () -> Json.document("ark.import/1", translation), translation::commands);
+        var count = translation.remarks().size();
+        if (count > 0) {
+            ark.tell(Message.of(
+                    "note: {} in {} could not be translated exactly; the comments at the end name them",
+                    Message.of(count == 1 ? "{} thing" : "{} things", count),
+                    file));
+        }
+        return Exit.OK.code();
+    }
+
+    private String text(Translation translation) {
+        var remarks = translation.remarks().stream().map(ImportCommand::comment).collect(Collectors.joining());
+        return "# Translated from another cluster. To see what it would change: ark cluster apply FILE --plan\n"
+                + String.join("\n", translation.commands()) + "\n"
+                + (remarks.isEmpty()
+                        ? ""
+                        : "\n# Not translated, or not exactly, by line of the imported file:\n" + remarks);
+    }
+
+    /** Always one line: what the file contains must not become a command. */
+    private static String comment(Remark remark) {
+        return "# " + remark.line() + ": " + remark.text().replaceAll("[\\p{Cntrl}\\v]", " ") + "\n";
+    }
+
+    private Translation read() {
+        try {
+            var text = UserFile.read(file);
+            return text.contains("Resource hierarchies for machine")
+                    ? LifeKeeperTranslation.of(text)
+                    : CibTranslation.of(text);
+        } catch (UnknownEncodingException e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        } catch (UnreadableConfigurationException e) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "{} cannot be imported: {}. Next, on the old cluster: cibadmin --query > old.txt, or for"
+                                    + " LifeKeeper: lcdstatus > old.txt",
+                            file,
+                            e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.Message;
+import io.genericark.core.command.Command.ChooseStore;
+import io.genericark.core.command.Command.RemoveStore;
+import io.genericark.core.state.ClusterStore;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.StoreChangeView;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "store",
+        description = "Adds, renews and removes the store, the third vote of two nodes. Services keep running.",
+        footer = {"", "Example: ark store add s3://my-bucket/ark/prod"})
+public final class StoreCommand {
+    private static final String ADDRESS =
+            "s3://BUCKET/KEY or the path of a directory that both nodes see; default: ark.store of this node";
+
+    private final Ark ark;
+
+    StoreCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(name = "add", description = "Gives two nodes a store. Both must run, and find it.")
+    int add(
+            @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = ADDRESS) @Nullable String address,
+            @Mixin WaitOptions wait)
+            throws InterruptedException {
+        var present = present();
+        if (present != null) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "the store {} votes already. Next: to replace or move it: ark store renew",
+                            present.place()));
+        }
+        return choose(address, wait);
+    }
+
+    @Command(
+            name = "renew",
+            description = "Replaces the store: its object is gone or was replaced by an older copy, or another place is"
+                    + " given. Both nodes must run.")
+    int renew(
+            @Parameters(
+                            paramLabel = "ADDRESS",
+                            arity = "0..1",
+                            description = "the new place, as for add; default: the present one")
+                    @Nullable
+                    String address,
+            @Mixin WaitOptions wait)
+            throws InterruptedException {
+        if (present() == null && ark.node().look().state().reconfiguration().store() == null) {
+            throw new CommandFailure(Exit.REFUSED, "this cluster has no store. Next: ark store add");
+        }
+        return choose(address, wait);
+    }
+
+    @Command(
+            name = "remove",
+            description = "Takes the store away; asks first. Then both nodes are needed, and no service fails over.")
+    int remove(@Option(names = "--yes", description = "do not ask") boolean yes) {
+        var present = present();
+        if (present == null) {
+            return new CommandSubmitter(ark).unchanged("this cluster has no store");
+        }
+        var question =
+                "Without the store, all services stop when one of the two nodes fails. Remove " + present.place() + "?";
+        if (!yes && !ark.console().confirms(question)) {
+            ark.tell("nothing was done");
+            return Exit.FAILED.code();
+        }
+        return new CommandSubmitter(ark).now(new RemoveStore(present.id()));
+    }
+
+    private @Nullable ClusterStore present() {
+        return ark.node().look().state().store();
+    }
+
+    private int choose(@Nullable String address, WaitOptions wait) throws InterruptedException {
+        return new CommandSubmitter(ark)
+                .service(new ChooseStore("", address == null ? "" : address), wait, StoreChangeView::progress);
+    }
+}

@@ -1,0 +1,168 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.core.Message;
+import io.genericark.shell.render.Csv;
+import io.genericark.shell.render.Paint.Tone;
+import io.genericark.shell.render.Yaml;
+import io.genericark.shell.session.Console;
+import io.genericark.shell.session.NodeAccess;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.QuorumView;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The root command, and the options that all commands share. One object per console; for one thread. */
+@Command(
+        name = "ark",
+        description = "Manages a Generic ARK cluster through the node on this machine.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Without a command, ark starts an interactive shell. It also knows",
+            "'watch COMMAND', 'exit', and the filters '| grep TEXT' and '| head N'.",
+            "",
+            "ark -f FILE runs a script of commands; ark -f - reads it from standard input.",
+            "A script stops at the first exit code other than 0; 'COMMAND || true' goes on.",
+            "",
+            "Two more commands start other programs, with their own --help:",
+            "  agent       run a node:  ark agent --config FILE",
+            "  demo        watch a failover:  ark demo",
+            "",
+            "Exit codes: 0 ok, 1 failed, 2 usage, 3 degraded, 4 not found, 5 refused,",
+            "6 timed out, 7 not permitted, 8 node unreachable, 10 --plan has changes,",
+            "130 interrupted"
+        })
+public final class Ark {
+    private static final String DEFAULT_SOCKET = "/run/ark/admin.sock";
+
+    private final Console console;
+    private final Path defaultSocket;
+    private final List<String> typed;
+    private final Optional<NodeAccess> given;
+
+    @Option(
+            names = "--socket",
+            paramLabel = "PATH",
+            scope = ScopeType.INHERIT,
+            description = "admin socket of the node; default: $ARK_SOCKET, else " + DEFAULT_SOCKET)
+    private Path socket = Path.of("");
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            scope = ScopeType.INHERIT,
+            description = "output format: table, json, yaml, csv or name")
+    private Format format = Format.TABLE;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            scope = ScopeType.INHERIT,
+            description = "show this help")
+    private boolean helpAsked;
+
+    /** Made on first use: it loads a library, and remembers the header for commands that follow a log. */
+    private @Nullable Csv csv;
+
+    public Ark(Console console, Map<String, String> environment) {
+        this(console, environment, List.of());
+    }
+
+    /** @param typed the words of a line that is being completed; empty when a command runs */
+    public Ark(Console console, Map<String, String> environment, List<String> typed) {
+        this.console = console;
+        this.typed = List.copyOf(typed);
+        given = Optional.empty();
+        var named = typed.indexOf("--socket") + 1; // a line that is being completed is not parsed
+        defaultSocket = named > 0 && named < typed.size() - 1 ? Path.of(typed.get(named)) : socketOf(environment);
+    }
+
+    /** For commands that ask this node, whatever their options say. */
+    public Ark(Console console, NodeAccess node) {
+        this.console = console;
+        typed = List.of();
+        given = Optional.of(node);
+        defaultSocket = Path.of(DEFAULT_SOCKET);
+    }
+
+    public static Path socketOf(Map<String, String> environment) {
+        return Path.of(environment.getOrDefault("ARK_SOCKET", DEFAULT_SOCKET));
+    }
+
+    public Console console() {
+        return console;
+    }
+
+    public Format format() {
+        return format;
+    }
+
+    /** The words of the line that is being completed, up to the cursor. */
+    public List<String> typed() {
+        return typed;
+    }
+
+    /** The last of them, which may have only begun. */
+    public String begun() {
+        return typed.isEmpty() ? "" : typed.getLast();
+    }
+
+    boolean isHelpAsked() {
+        return helpAsked;
+    }
+
+    /** The node that the options name. */
+    public NodeAccess node() {
+        return given.isPresent()
+                ? given.get()
+                : new NodeAccess(socket.toString().isEmpty() ? defaultSocket : socket, console.time());
+    }
+
+    /** Prints in the chosen format: a table, JSON documents of one line each, what is made from those, or names. */
+    public void print(Supplier<String> table, Supplier<String> json, Supplier<Collection<String>> names) {
+        switch (format) {
+            case TABLE -> console.out().print(table.get());
+            case JSON -> console.out().println(json.get());
+            case YAML -> json.get().lines().map(Yaml::of).forEach(console.out()::print);
+            case CSV -> json.get().lines().map(csv()::of).forEach(console.out()::print);
+            case NAME -> names.get().forEach(console.out()::println);
+        }
+        console.out().flush();
+    }
+
+    private Csv csv() {
+        if (csv == null) {
+            csv = new Csv();
+        }
+        return csv;
+    }
+
+    /** The warning above every table of a node without quorum. */
+    public String banner(ClusterSnapshot look) {
+        return look.hasQuorum()
+                ? ""
+                : console.page().painted(Tone.BAD, say(QuorumView.of(look).warning()), 0);
+    }
+
+    /** In the user's language. */
+    public String say(Message message) {
+        return console.language().text(message);
+    }
+
+    public void tell(String text) {
+        tell(Message.of(text));
+    }
+
+    public void tell(Message message) {
+        console.err().println(say(message));
+        console.err().flush();
+    }
+}

@@ -1,0 +1,187 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.admin.AdminRequest;
+import io.genericark.codec.SubmitResult;
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.DurationText;
+import io.genericark.shell.view.Progress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Submits commands to the cluster and waits for their results. */
+public final class CommandSubmitter {
+    public static final long SUBMIT_MILLIS = 15_000;
+    private static final long LOOK_EVERY_MILLIS = 200;
+
+    /** The answer of the cluster: the log index and its events, or why nothing had to change. */
+    private record Answer(long index, List<ClusterEvent> events, Optional<Message> unchanged) {}
+
+    private record Result(String outcome, Message text, List<ClusterEvent> events) {}
+
+    private final Ark ark;
+
+    public CommandSubmitter(Ark ark) {
+        this.ark = ark;
+    }
+
+    /** Submits a command that is done as soon as it is accepted. */
+    public int now(Command command) {
+        var answer = submit(command);
+        return finish("accepted", answer, sentence(answer));
+    }
+
+    /** The same for a command that this node has to know before the operator continues, with {@code systemctl stop ark} for example. */
+    public int applied(Command command) throws InterruptedException {
+        var answer = submit(command);
+        var end = ark.console().time().nowMillis() + SUBMIT_MILLIS;
+        while (ark.node().look().state().index() < answer.index()
+                && ark.console().time().nowMillis() < end) {
+            ark.console().time().pause(LOOK_EVERY_MILLIS);
+        }
+        return finish("accepted", answer, sentence(answer));
+    }
+
+    /** Submits a command that another one completes, and says nothing about it. */
+    public void quietly(Command command) {
+        submit(command);
+    }
+
+    /** The same for a command with a result that others build on: returns when it is there. */
+    public void quietly(Command command, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
+            throws InterruptedException {
+        await(submit(command).index(), options, towards);
+    }
+
+    /** The same for a kit of the node. */
+    public void quietly(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
+        await(answer(ark.node().push(push).outcome()).index(), options, look -> Progress.pushed(look, push.name()));
+    }
+
+    /** The same for a kit that the node does not have yet. */
+    public void quietly(AdminRequest.InstallKit install, WaitOptions options) throws InterruptedException {
+        await(
+                answer(ark.node().install(install).outcome()).index(),
+                options,
+                look -> Progress.pushed(look, install.name()));
+    }
+
+    /** Returns when the result of earlier commands is there. */
+    public void await(WaitOptions options, Function<ClusterSnapshot, Progress> towards) throws InterruptedException {
+        await(0, options, towards);
+    }
+
+    /** Says that no command is needed. */
+    public int unchanged(String why) {
+        var answer = new Answer(0, List.of(), Optional.of(Message.of(why)));
+        return finish("unchanged", answer, sentence(answer));
+    }
+
+    /** Submits a command that moves resources; waits for the result if the options say so. */
+    public int service(Command command, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
+            throws InterruptedException {
+        return service(submit(command), options, towards);
+    }
+
+    /** Pushes a kit of the node; waits until all nodes have written it if the options say so. */
+    public int push(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
+        return service(answer(ark.node().push(push).outcome()), options, look -> Progress.pushed(look, push.name()));
+    }
+
+    private int service(Answer answer, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
+            throws InterruptedException {
+        if (!options.waits()) {
+            return finish(
+                    "accepted", answer, Message.of("{}; to follow it: ark status, ark events -f", sentence(answer)));
+        }
+        try {
+            return finish("done", answer, await(answer.index(), options, towards));
+        } catch (InterruptedException e) {
+            ark.tell("stopped waiting; the cluster continues. Next: ark status, ark events -f");
+            throw e;
+        }
+    }
+
+    private Answer submit(Command command) {
+        return answer(ark.node()
+                .submit(new AdminRequest.Submit(command, SUBMIT_MILLIS))
+                .outcome());
+    }
+
+    private static Answer answer(SubmitResult outcome) {
+        return switch (outcome) {
+            case SubmitResult.Accepted(long index, List<ClusterEvent> events) ->
+                new Answer(index, events, Optional.empty());
+            case SubmitResult.Refused(long index, Rejection refusal) ->
+                switch (refusal.kind()) {
+                    case STALE -> new Answer(index, List.of(), Optional.of(refusal.message()));
+                    case NOT_FOUND -> throw new CommandFailure(Exit.NOT_FOUND, refusal.message());
+                    case REFUSED -> throw new CommandFailure(Exit.REFUSED, refusal.message());
+                };
+        };
+    }
+
+    private Message await(long index, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
+            throws InterruptedException {
+        var line = new ProgressLine(ark.console());
+        var began = ark.console().time().nowMillis();
+        while (true) {
+            var look = ark.node().look();
+            var progress = look.state().index() < index
+                    ? new Progress.Going("accepted; this node has not applied it yet")
+                    : towards.apply(look);
+            var waited = ark.console().time().nowMillis() - began;
+            switch (progress) {
+                case Progress.Done(Message text) -> {
+                    line.end();
+                    return text;
+                }
+                case Progress.Failed(Message text) -> {
+                    line.end();
+                    throw new CommandFailure(Exit.FAILED, text);
+                }
+                case Progress.Going(Message text) -> line.show(hedged(look, text), waited);
+            }
+            if (waited >= options.timeout().toMillis()) {
+                line.end();
+                throw new CommandFailure(
+                        Exit.WAITED_TOO_LONG,
+                        Message.of(
+                                "not done after {}: {}. The cluster continues. Next: ark status, ark events -f",
+                                DurationText.text(waited),
+                                hedged(look, progress.message())));
+            }
+            ark.console().time().pause(LOOK_EVERY_MILLIS);
+        }
+    }
+
+    private static Message hedged(ClusterSnapshot look, Message text) {
+        return look.hasQuorum() ? text : Message.of("NO QUORUM; last known: {}", text);
+    }
+
+    private static Message sentence(Answer answer) {
+        if (answer.unchanged().isPresent()) {
+            return Message.of("nothing to do: {}", answer.unchanged().get());
+        }
+        var events = answer.events().stream().map(ClusterEvent::message).toList();
+        return events.isEmpty()
+                ? Message.of("done")
+                : new Message(String.join("\n", Collections.nCopies(events.size(), "{}")), events);
+    }
+
+    private int finish(String outcome, Answer answer, Message text) {
+        var said = answer.unchanged().isEmpty() ? outcome : "unchanged";
+        ark.print(
+                () -> ark.say(text) + "\n",
+                () -> Json.document("ark.result/1", new Result(said, text, answer.events())),
+                List::of);
+        return Exit.OK.code();
+    }
+}

@@ -1,0 +1,70 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.admin.AdminReply.Inspected;
+import io.genericark.admin.AdminRequest.Inspect;
+import io.genericark.admin.AdminRequest.Inspection;
+import io.genericark.api.Preflight.Finding;
+import io.genericark.api.Preflight.Severity;
+import io.genericark.core.Message;
+import io.genericark.core.Tag;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Results of kit inspections, as text and exit codes. */
+public final class Inspections {
+    private Inspections() {}
+
+    /** Runs an inspection of a resource on the node that answers; {@code cannot} is what a kit without this ability cannot do. */
+    public static Inspected ask(Ark ark, ClusterSnapshot look, Tag tag, Inspection inspection, String cannot) {
+        var name = Found.resource(look, tag).kit();
+        var kit = KitCheck.find(ark.node().kitsToUse(name), name);
+        KitCheck.requireAbility(kit, inspection.name(), tag, cannot);
+        return ark.node().inspect(new Inspect(tag, inspection));
+    }
+
+    /** What the kit of a resource observes from the node that answers, as the text of a file. */
+    public static String snapshot(Ark ark, ClusterSnapshot look, Tag tag) {
+        var seen = ask(ark, look, tag, Inspection.SNAPSHOT, "take a snapshot");
+        if (!seen.outcome().equals("OK")) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "cannot take a snapshot of {}: {}, {}. Nothing was written.",
+                            tag,
+                            seen.outcome(),
+                            seen.reason()));
+        }
+        return lines(seen);
+    }
+
+    /** 1 if a restore would fail, 3 if there are warnings or unknown results, else 0. */
+    public static Exit exit(String outcome, List<Finding> findings) {
+        if (outcome.equals("DENIED") || outcome.equals("BROKEN") || has(findings, Severity.ERROR)) {
+            return Exit.FAILED;
+        }
+        var known = outcome.equals("OK") && !has(findings, Severity.UNKNOWN);
+        return known && !has(findings, Severity.WARNING) ? Exit.OK : Exit.DEGRADED;
+    }
+
+    private static boolean has(List<Finding> findings, Severity severity) {
+        return findings.stream().anyMatch(f -> f.severity() == severity);
+    }
+
+    public static String text(Inspected seen) {
+        return seen.outcome() + (seen.reason().isEmpty() ? "" : ", " + seen.reason()) + "\n" + lines(seen);
+    }
+
+    /** Without the outcome OK, which says only that the paths could be traced, not that they are right. */
+    public static String textOfTrace(Inspected seen) {
+        return seen.outcome().equals("OK") && !seen.reason().isEmpty()
+                ? seen.reason() + "\n" + lines(seen)
+                : text(seen);
+    }
+
+    private static String lines(Inspected seen) {
+        return seen.lines().stream().map(l -> l + "\n").collect(Collectors.joining());
+    }
+}

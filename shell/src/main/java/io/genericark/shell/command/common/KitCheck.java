@@ -1,0 +1,139 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.admin.AdminReply.Kit;
+import io.genericark.admin.AdminReply.KitList;
+import io.genericark.admin.AdminReply.Parameter;
+import io.genericark.api.ParameterSpec;
+import io.genericark.api.ParameterType;
+import io.genericark.core.Message;
+import io.genericark.kitclient.secrets.SecretParameters;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Checks that a kit exists and gets the parameters that it needs. Pure; a problem is a {@link CommandFailure}. */
+public final class KitCheck {
+    private KitCheck() {}
+
+    public static Kit find(KitList kits, String name) {
+        return kits.kits().stream()
+                .filter(k -> k.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(Exit.NOT_FOUND, missing(kits, name)));
+    }
+
+    private static String missing(KitList list, String name) {
+        if (name.indexOf(':') >= 0 && !list.refused().isEmpty()) {
+            return list.refused().getFirst().reason();
+        }
+        var refused = list.refused().stream()
+                .filter(r -> r.source().contains(name))
+                .map(r -> "; " + r.source() + " cannot be used: " + r.reason())
+                .collect(Collectors.joining());
+        var known = list.kits().stream().map(Kit::name).collect(Collectors.joining(" "));
+        var kits = known.isEmpty() ? "none yet; a node that has just started is still loading them" : known;
+        return "this node has no kit " + name + refused + ". Its kits: " + kits
+                + ". Next: ark kit list, or copy the script to scripts/";
+    }
+
+    /** Fails if the kit lacks an ability; {@code cannot} is what it cannot do then. */
+    public static void requireAbility(Kit kit, String ability, Object tag, String cannot) {
+        if (!kit.abilities().contains(ability)) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of("kit {} of {} cannot {}. Next: ark kit show {}", kit.name(), tag, cannot, kit.name()));
+        }
+    }
+
+    public static void complete(Kit kit, NodeParameters given) {
+        var missing = missing(kit, given);
+        if (!missing.isEmpty()) {
+            throw new CommandFailure(
+                    Exit.USAGE,
+                    Message.of("kit {} needs {}: give --param NAME=VALUE.\n{}", kit.name(), missing, list(kit)));
+        }
+        known(kit, names(given));
+        readable(kit, given.everywhere());
+        given.byNode().values().forEach(own -> readable(kit, own));
+    }
+
+    /** The parameters that the kit needs and that have no value on any node. */
+    private static List<String> missing(Kit kit, NodeParameters given) {
+        var named = names(given);
+        return kit.parameters().stream()
+                .filter(Parameter::required)
+                .map(Parameter::name)
+                .filter(p -> !named.contains(p))
+                .toList();
+    }
+
+    private static Set<String> names(NodeParameters given) {
+        var named = new TreeSet<>(given.everywhere().keySet());
+        given.byNode().values().forEach(own -> named.addAll(own.keySet()));
+        return named;
+    }
+
+    /** Fails if a parameter that the kit needs is not among those that remain. */
+    public static void optional(Kit kit, NodeParameters remaining) {
+        var missing = missing(kit, remaining);
+        if (!missing.isEmpty()) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "kit {} needs {}, so it cannot be removed. Next: ark kit show {}",
+                            kit.name(),
+                            missing,
+                            kit.name()));
+        }
+    }
+
+    /** Checks the types of the values. Only the kit knows its bounds, and only the nodes know secrets. */
+    public static void readable(Kit kit, Map<String, String> given) {
+        for (var parameter : kit.parameters()) {
+            Optional.ofNullable(given.get(parameter.name()))
+                    .filter(text -> SecretParameters.secretIn(text).isEmpty())
+                    .flatMap(text -> problem(parameter, text))
+                    .ifPresent(problem -> {
+                        throw new CommandFailure(Exit.USAGE, Message.of("kit {}, {}", kit.name(), problem));
+                    });
+        }
+    }
+
+    private static Optional<String> problem(Parameter parameter, String text) {
+        return Arrays.stream(ParameterType.values())
+                .filter(t -> t.name().equals(parameter.type()))
+                .findFirst()
+                .flatMap(t -> ParameterSpec.optional(parameter.name(), t, parameter.help())
+                        .problem(text));
+    }
+
+    public static void known(Kit kit, Collection<String> named) {
+        var known = kit.parameters().stream().map(Parameter::name).toList();
+        var unknown = named.stream().filter(p -> !known.contains(p)).toList();
+        if (!unknown.isEmpty()) {
+            throw new CommandFailure(
+                    Exit.USAGE, Message.of("kit {} has no parameter {}.\n{}", kit.name(), unknown, list(kit)));
+        }
+    }
+
+    /** The kit's parameters, one per line. */
+    public static String list(Kit kit) {
+        if (kit.parameters().isEmpty()) {
+            return "It has no parameters.";
+        }
+        return "Its parameters:" + kit.parameters().stream().map(KitCheck::line).collect(Collectors.joining());
+    }
+
+    private static String line(Parameter p) {
+        var need = p.required() ? "required" : p.defaultText().isEmpty() ? "optional" : "default " + p.defaultText();
+        return "\n  " + p.name() + "  " + p.type().toLowerCase(java.util.Locale.ROOT) + ", " + need
+                + (p.help().isEmpty() ? "" : ": " + p.help());
+    }
+}

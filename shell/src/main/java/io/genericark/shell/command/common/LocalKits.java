@@ -1,0 +1,208 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.authoring.KitChoice;
+import io.genericark.authoring.Scratch;
+import io.genericark.core.Message;
+import io.genericark.kitclient.TrialHost;
+import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.plugins.PluginFiles;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Finds the kits that an author works on: files on this machine, with or without a node. */
+public final class LocalKits {
+    /** Where {@code ark plugin install} puts jars by default. */
+    private static final Path INSTALLED = Path.of("/var/lib/ark/plugins");
+
+    @Option(
+            names = "--scripts",
+            paramLabel = "DIR",
+            description = "directory of script kits; default: ./scripts, else that of this installation")
+    private @Nullable Path scripts;
+
+    @Option(
+            names = "--plugins",
+            paramLabel = "DIR",
+            description =
+                    "directory of kit jars; default: ./plugins, else that of this installation or of installed kits")
+    private @Nullable Path plugins;
+
+    /**
+     * A kit and the directories that it is loaded from.
+     *
+     * @param kit its name, or the name of its file
+     */
+    public record Place(String kit, Path scripts, Path plugins) {
+        /** Loads all kits of the two directories, including those that cannot be used. */
+        public FromHost.Ready load() throws InterruptedException {
+            try {
+                return Scratch.kits(scripts, plugins);
+            } catch (TrialHost.Lost e) {
+                throw new CommandFailure(
+                        Exit.FAILED, Message.of("kits of {} cannot be loaded: {}", scripts, e.getMessage()));
+            } catch (IOException e) {
+                throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
+            }
+        }
+
+        public KitInfo find() throws InterruptedException {
+            var ready = load();
+            return KitChoice.find(ready, kit)
+                    .orElseThrow(() -> new CommandFailure(
+                            Exit.NOT_FOUND,
+                            Message.of(
+                                    "{}. Next: ark kit lint {}", KitChoice.whyNot(ready, kit, scripts, plugins), kit)));
+        }
+    }
+
+    /** The place of a kit, given by its name or file. */
+    public Place of(String given) {
+        var file = Path.of(given);
+        if (isKitFile(file)) {
+            var parent = file.toAbsolutePath().normalize().getParent();
+            var name = String.valueOf(file.getFileName());
+            var directory = parent == null ? Path.of("/") : parent;
+            return isArchive(file)
+                    ? new Place(name, directory.resolve(".no-scripts"), directory)
+                    : new Place(name, directory, plugins().getFirst());
+        }
+        return new Place(
+                given,
+                searched().stream()
+                        .filter(directory -> holds(directory, given))
+                        .findFirst()
+                        .orElse(scripts().getFirst()),
+                withPlugin(plugins(), given));
+    }
+
+    /** The directories of script kits and of jars, for all kits. */
+    public Place all() {
+        return new Place("", scripts().getFirst(), plugins().getFirst());
+    }
+
+    private static boolean isKitFile(Path file) {
+        return Files.isDirectory(file) ? Files.exists(file.resolve("restore")) : Files.exists(file);
+    }
+
+    public static boolean isArchive(Path file) {
+        return PluginFiles.isArchive(file.toString());
+    }
+
+    private static boolean holds(Path directory, String kit) {
+        return names(directory).anyMatch(name -> name.equals(KitChoice.bare(kit)));
+    }
+
+    private List<Path> scripts() {
+        return candidates(scripts, "scripts", "ark.home", "scripts");
+    }
+
+    /** Where a kit is looked for by its name. */
+    private List<Path> searched() {
+        return scripts == null ? withHere(scripts(), Path.of("").toAbsolutePath()) : scripts();
+    }
+
+    /** {@code kit new} writes into the working directory when that has no {@code scripts}. */
+    static List<Path> withHere(List<Path> directories, Path here) {
+        return Stream.of(
+                        Stream.of(here.resolve("scripts")).filter(directories::contains),
+                        Stream.of(here),
+                        directories.stream())
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+
+    private List<Path> plugins() {
+        var directories = archivesFirst(candidates(plugins, "plugins", "ark.dist", "plugins"));
+        return plugins == null && Files.isReadable(INSTALLED)
+                ? Stream.concat(directories.stream(), Stream.of(INSTALLED)).toList()
+                : directories;
+    }
+
+    /** The first directory with a plugin that is called like the kit, as most are; else the first one. */
+    static Path withPlugin(List<Path> directories, String kit) {
+        return directories.stream()
+                .filter(directory -> hasPlugin(directory, kit))
+                .findFirst()
+                .orElse(directories.getFirst());
+    }
+
+    private static boolean hasPlugin(Path directory, String kit) {
+        try {
+            return new PluginFiles(PluginDirectories.only(directory)).find(kit).isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Puts directories with jars or zips first: {@code plugins} of a checkout holds the sources of kits. */
+    static List<Path> archivesFirst(List<Path> directories) {
+        return Stream.concat(directories.stream().filter(LocalKits::holdsArchives), directories.stream())
+                .distinct()
+                .toList();
+    }
+
+    private static boolean holdsArchives(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        try (var entries = Files.list(directory)) {
+            return entries.anyMatch(LocalKits::isArchive);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Path> candidates(@Nullable Path given, String here, String property, String there) {
+        if (given != null) {
+            return List.of(given.toAbsolutePath().normalize());
+        }
+        var all = new ArrayList<Path>();
+        all.add(Path.of(here).toAbsolutePath());
+        Optional.ofNullable(System.getProperty(property))
+                .map(home -> Path.of(home).resolve(there).toAbsolutePath())
+                .ifPresent(all::add);
+        var existing = all.stream().filter(Files::isDirectory).toList();
+        return existing.isEmpty() ? all : existing;
+    }
+
+    /** The names of files and directories that look like script kits. */
+    private static Stream<String> names(Path directory) {
+        if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
+            return Stream.of();
+        }
+        try (var entries = Files.list(directory)) {
+            return entries
+                    .filter(entry -> Files.isDirectory(entry)
+                            ? Files.exists(entry.resolve("restore"))
+                            : entry.toString().matches(".*\\.(js|mjs|py)"))
+                    .map(entry -> KitChoice.bare(String.valueOf(entry.getFileName())))
+                    .toList()
+                    .stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** For completion: the script kits of the default directories. Reads them when it is asked, so that other commands do not. */
+    public static final class Names implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return new LocalKits()
+                    .searched().stream().flatMap(LocalKits::names).distinct().iterator();
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.core.Message;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.state.ClusterState;
+import io.genericark.shell.rehearsal.Rehearsal;
+import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.rehearsal.SwitchoverPlan;
+import io.genericark.shell.render.PlanText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.QuorumView;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Shows the effects of commands, and asks before they interrupt service. A plan that cannot happen is a {@link CommandFailure}. */
+public final class Plans {
+
+    private final Ark ark;
+
+    public Plans(Ark ark) {
+        this.ark = ark;
+    }
+
+    /** The steps that a command leads to; none if nothing has to change. */
+    static List<Step> steps(ClusterSnapshot look, Command command) {
+        return steps(look, List.of(command));
+    }
+
+    /** The same for commands that belong together. */
+    public static List<Step> steps(ClusterSnapshot look, List<Command> commands) {
+        requireQuorum(look);
+        var rehearsal = new Rehearsal(look.state(), look.nowMillis());
+        var changes = 0;
+        for (var command : commands) {
+            var refusal = rehearsal.submit(command).refusal();
+            if (refusal == null) {
+                requireHeard(look, command);
+                changes++;
+            } else if (refusal.kind() != Rejection.Kind.STALE) {
+                throw new CommandFailure(
+                        refusal.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED, refusal.message());
+            }
+        }
+        return changes == 0 ? List.of() : rehearsal.carryOut().steps();
+    }
+
+    /** Fails if the cluster would refuse any of these commands, so that none of them is submitted. */
+    public static void requirePossible(ClusterSnapshot look, List<? extends Command> commands) {
+        steps(look, List.copyOf(commands));
+    }
+
+    /** Without quorum the cluster decides nothing, and this node does not know its present state. */
+    public static void requireQuorum(ClusterSnapshot look) {
+        if (!look.hasQuorum()) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "{} Nothing was done. Next: ark quorum status",
+                            QuorumView.of(look).warning()));
+        }
+    }
+
+    /** A node that has just died counts as lost only when a majority has noticed it. */
+    public static void requireHeard(ClusterSnapshot look, Command command) {
+        if (command instanceof Command.Switchover move
+                && look.peer(move.to()).filter(p -> p.pathsUp() == 0).isPresent()) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "{} does not answer {} and may be down; nothing was done. Next: ark why {}; if it runs,"
+                                    + " repeat the command with --yes",
+                            move.to(),
+                            look.report().node(),
+                            move.to()));
+        }
+    }
+
+    /** The state when these commands are applied and nothing else has happened. */
+    public static ClusterState after(ClusterSnapshot look, List<Command> commands) {
+        var rehearsal = new Rehearsal(look.state(), look.nowMillis());
+        commands.forEach(rehearsal::submit);
+        return rehearsal.state();
+    }
+
+    public static SwitchoverPlan of(ClusterSnapshot look, Command.Switchover command) {
+        return SwitchoverPlan.of(look.state(), command, steps(look, command));
+    }
+
+    /** Prints the plan as the command's result. */
+    public int print(ClusterSnapshot look, Command.Switchover command) {
+        var plan = of(look, command);
+        var isEmpty = plan.steps().isEmpty();
+        ark.print(
+                () -> ark.banner(look)
+                        + (isEmpty
+                                ? unchanged(look, command)
+                                : PlanText.of(plan.steps(), ark.console().page())),
+                () -> Json.document("ark.plan/1", plan),
+                () -> isEmpty ? List.of() : List.of(plan.id()));
+        if (!isEmpty && ark.format() == Format.TABLE) {
+            ark.tell(Message.of("To carry out exactly this plan: ark apply {}", plan.id()));
+        }
+        return isEmpty ? Exit.OK.code() : Exit.HAS_CHANGES.code();
+    }
+
+    /** If the command takes something out of service, shows the plan and asks; an exit code if the answer is no. */
+    public Optional<Exit> confirm(ClusterSnapshot look, Command command) {
+        return confirm(look, List.of(command));
+    }
+
+    /** The same for commands that belong together. */
+    public Optional<Exit> confirm(ClusterSnapshot look, List<Command> commands) {
+        var steps = steps(look, commands);
+        if (steps.stream().noneMatch(s -> s.kind() == Step.Kind.REMOVE)) {
+            return Optional.empty();
+        }
+        ark.tell(PlanText.of(steps, ark.console().page()).stripTrailing());
+        return ask("Continue?");
+    }
+
+    /** Asks before a command that only an operator can vouch for, unless it changes nothing; an exit code if the answer is no. */
+    Optional<Exit> confirm(ClusterSnapshot look, Command command, String question) {
+        return ark.console().canAsk() && steps(look, command).isEmpty() ? Optional.empty() : ask(question);
+    }
+
+    /** Submits such a command after the question; returns the exit code. */
+    public int vouched(ClusterSnapshot look, Command command, boolean yes, String question) {
+        var refused = yes ? Optional.<Exit>empty() : confirm(look, command, question);
+        return refused.isPresent() ? refused.get().code() : new CommandSubmitter(ark).now(command);
+    }
+
+    /** An exit code if the answer is no. */
+    public Optional<Exit> ask(String question) {
+        if (ark.console().confirms(question)) {
+            return Optional.empty();
+        }
+        ark.tell("nothing was done");
+        return Optional.of(Exit.FAILED);
+    }
+
+    private static String unchanged(ClusterSnapshot look, Command command) {
+        var refusal = Objects.requireNonNullElse(
+                new Rehearsal(look.state(), look.nowMillis()).submit(command).refusal(),
+                new Rejection(Rejection.Kind.STALE, Message.of("nothing has to change")));
+        return "nothing to do: " + refusal.text() + "\n";
+    }
+}

@@ -1,0 +1,65 @@
+package io.genericark.shell.command.completion;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Resource;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.session.CommandFailure;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The parameters of the kit that the line names, as {@code NAME=} and without those that the line has already, and after that their values, for
+ * completion; none when the node does not answer.
+ */
+public final class ParameterNames implements Iterable<String> {
+    private final Ark ark;
+
+    ParameterNames(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+        try {
+            return kit().map(this::names).orElse(List.of()).iterator();
+        } catch (CommandFailure unreachable) {
+            return List.<String>of().iterator();
+        }
+    }
+
+    /** After {@code --kit}, or that of the resource after {@code resource set}, or after {@code kit test}. */
+    private Optional<String> kit() {
+        return after("--kit")
+                .or(() -> after("set")
+                        .flatMap(tag -> Optional.ofNullable(
+                                ark.node().look().state().resources().get(new Tag(tag))))
+                        .map(Resource::kit))
+                .or(() -> after("test"));
+    }
+
+    private Optional<String> after(String word) {
+        var typed = ark.typed();
+        var next = typed.indexOf(word) + 1;
+        return next > 0 && next < typed.size() - 1 ? Optional.of(typed.get(next)) : Optional.empty();
+    }
+
+    private List<String> names(String kit) {
+        var before = ark.typed().subList(0, ark.typed().size() - 1);
+        return ark.node().kitsFor(kit).kits().stream()
+                .filter(each -> each.name().equals(kit))
+                .flatMap(each -> each.parameters().stream())
+                .filter(parameter -> before.stream().noneMatch(word -> word.startsWith(parameter.name() + "=")))
+                .flatMap(this::words)
+                .toList();
+    }
+
+    private Stream<String> words(AdminReply.Parameter parameter) {
+        var name = parameter.name() + "=";
+        return ark.begun().startsWith(name) && !parameter.choices().isEmpty()
+                ? parameter.choices().stream().map(name::concat)
+                : Stream.of(name);
+    }
+}

@@ -1,0 +1,29 @@
+package io.genericark.shell.command.completion;
+
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.syntax.PolicyGroup;
+import io.genericark.shell.command.syntax.PolicyTable;
+import java.util.Iterator;
+import java.util.stream.Stream;
+
+/** Policies as {@code NAME=}, and after that the words that such a policy accepts; for completion. */
+public final class PolicyNames implements Iterable<String> {
+    private final Ark ark;
+
+    PolicyNames(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+        return PolicyTable.rows().flatMap(this::values).iterator();
+    }
+
+    private Stream<String> values(PolicyGroup.Row<?, ?> row) {
+        var name = row.name() + "=";
+        var choices = row.type().choices();
+        return !choices.isEmpty() && ark.begun().startsWith(name)
+                ? choices.stream().map(name::concat)
+                : Stream.of(name);
+    }
+}

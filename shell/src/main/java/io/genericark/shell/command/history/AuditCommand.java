@@ -1,0 +1,122 @@
+package io.genericark.shell.command.history;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.audit.AuditEntry;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.logging.LogLine;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.AuditText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.EachNode;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.AuditRow;
+import io.genericark.shell.view.AuditView;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "audit",
+        description = {
+            "Lists who asked for which change, when, at which node, and with what result; refused requests, too.",
+            "Exit code 3 if a node did not answer."
+        })
+public final class AuditCommand implements Callable<Integer> {
+    private static final int SHOWN = 50;
+    private static final int MOST = 1_000;
+
+    private final Ark ark;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "only requests from this long ago or later, such as 2d")
+    private @Nullable Duration since;
+
+    @Option(names = "--by", paramLabel = "USER", description = "only requests of this user")
+    private @Nullable String by;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            completionCandidates = TagNames.class,
+            description = "only requests that name this resource")
+    private @Nullable Tag tag;
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            completionCandidates = NodeNames.class,
+            description = "only requests to this node")
+    private @Nullable NodeId node;
+
+    @Option(
+            names = {"-n", "--count"},
+            paramLabel = "NUMBER",
+            description = "how many at most; default: " + SHOWN)
+    private int count = SHOWN;
+
+    AuditCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (count < 1 || count > MOST) {
+            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
+        }
+        var look = ark.node().look();
+        var from = since == null ? 0 : Math.max(0, look.nowMillis() - since.toMillis());
+        var nodes = new TreeSet<>(look.state().nodes().keySet());
+        nodes.add(look.report().node());
+        if (node != null) {
+            nodes.retainAll(List.of(Found.node(look, node).id()));
+        }
+        var found = EachNode.ask(
+                nodes,
+                each -> ark.node()
+                        .ofNode(new AdminRequest.Audit(each, from, MOST), AdminReply.Audited.class)
+                        .entries());
+        List<AuditEntry> entries =
+                found.answers().values().stream().flatMap(List::stream).toList();
+        var operations = ark.node()
+                .history(new AdminRequest.Operations("", "", from, MOST))
+                .operations();
+        var rows = AuditRow.merged(entries, operations).stream()
+                .filter(this::isWanted)
+                .toList();
+        var audit = new AuditView(
+                rows.subList(Math.max(0, rows.size() - count), rows.size()),
+                found.missing().entrySet().stream()
+                        .map(each -> new AuditView.Missing(
+                                each.getKey().value(),
+                                String.valueOf(each.getValue().getMessage())))
+                        .toList());
+        ark.print(
+                () -> new AuditText(ark.console().page(), ZoneId.systemDefault()).list(audit),
+                () -> Json.document("ark.audit/1", look, "audit", audit),
+                List::of);
+        audit.missing()
+                .forEach(each -> ark.tell(
+                        Message.of("note: requests that {} refused are missing: {}", each.node(), each.why())));
+        return (audit.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
+    }
+
+    private boolean isWanted(AuditRow row) {
+        return (by == null || by.equals(row.by()))
+                && (node == null || node.value().equals(row.node()))
+                && (tag == null || LogLine.mentions(row.request(), tag.value()));
+    }
+}

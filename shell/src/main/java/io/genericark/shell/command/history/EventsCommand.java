@@ -1,0 +1,96 @@
+package io.genericark.shell.command.history;
+
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.Tag;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.EventText;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "events", description = "Shows cluster events, each with its reason.")
+public final class EventsCommand implements Callable<Integer> {
+    private record One(ClusterEvent event) {}
+
+    private final Ark ark;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "keep showing new events until Ctrl-C")
+    private boolean follow;
+
+    @Option(names = "--since", paramLabel = "TIME", description = "only events from this long ago or later, such as 1h")
+    private @Nullable Duration since;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            completionCandidates = TagNames.class,
+            description = "only events of this resource and its hierarchy")
+    private @Nullable Tag tag;
+
+    EventsCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var look = ark.node().look();
+        var wanted = wanted(look);
+        var kept = look.state().events().stream().filter(wanted).toList();
+        if (follow) {
+            follow(look, wanted);
+            return Exit.OK.code();
+        }
+        var text = text();
+        ark.print(
+                () -> ark.banner(look) + kept.stream().map(text::line).collect(Collectors.joining()),
+                () -> Json.document("ark.events/1", look, "events", kept),
+                List::of);
+        return Exit.OK.code();
+    }
+
+    private void follow(ClusterSnapshot look, Predicate<ClusterEvent> wanted) {
+        if (!look.hasQuorum()) {
+            ark.tell(ark.banner(look).stripTrailing());
+        }
+        var text = text();
+        ark.node().watch(0, reply -> {
+            var event = reply.event();
+            if (wanted.test(event)) {
+                ark.print(() -> text.line(event), () -> Json.document("ark.event/1", new One(event)), List::of);
+            }
+            return !ark.console().out().checkError();
+        });
+    }
+
+    private EventText text() {
+        return new EventText(ark.console().page(), ZoneId.systemDefault());
+    }
+
+    private Predicate<ClusterEvent> wanted(ClusterSnapshot look) {
+        var from = since == null ? Long.MIN_VALUE : look.nowMillis() - since.toMillis();
+        Predicate<ClusterEvent> young = e -> e.atMillis() >= from;
+        if (tag == null) {
+            return young;
+        }
+        Found.resource(look, tag);
+        Set<String> members = Hierarchies.of(look.state(), tag).members().stream()
+                .map(Tag::value)
+                .collect(Collectors.toSet());
+        return young.and(e -> members.contains(e.subject()));
+    }
+}

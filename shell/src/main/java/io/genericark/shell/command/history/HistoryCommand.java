@@ -1,0 +1,135 @@
+package io.genericark.shell.command.history;
+
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.history.OperationId;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.HistoryText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.HistoryView;
+import io.genericark.shell.view.OperationRow;
+import io.genericark.shell.view.OperationView;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "history",
+        description = "Shows what happened: failovers, switchovers and changes, each with its steps.")
+public final class HistoryCommand implements Callable<Integer> {
+    static final int SHOWN = 20;
+
+    static final int MOST = 1_000;
+
+    private final Ark ark;
+
+    @Parameters(
+            paramLabel = "ID",
+            arity = "0..1",
+            completionCandidates = OperationIds.class,
+            description = "show this operation with its steps")
+    private @Nullable OperationId id;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            completionCandidates = TagNames.class,
+            description = "only operations of this resource and its hierarchy")
+    private @Nullable Tag tag;
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            completionCandidates = NodeNames.class,
+            description = "only operations that this node took part in")
+    private @Nullable NodeId node;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "only operations from this long ago or later, such as 2d")
+    private @Nullable Duration since;
+
+    @Option(
+            names = {"-n", "--count"},
+            paramLabel = "NUMBER",
+            description = "how many at most; default: " + SHOWN)
+    private int count = SHOWN;
+
+    HistoryCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        if (id == null) {
+            list();
+        } else if (tag != null || node != null || since != null) {
+            throw new CommandFailure(
+                    Exit.USAGE,
+                    Message.of(
+                            "an ID names one operation, so --tag, --node and --since do not apply. Next: ark history {}",
+                            id));
+        } else {
+            show(id);
+        }
+        return Exit.OK.code();
+    }
+
+    private void show(OperationId asked) {
+        var now = ark.console().time().nowMillis();
+        for (var operation : ark.node().operation(asked).operations()) {
+            var shown = OperationView.of(operation, now);
+            ark.print(
+                    () -> text().one(shown),
+                    () -> Json.document("ark.operation/1", shown),
+                    () -> List.of(shown.operation().id()));
+        }
+    }
+
+    private void list() {
+        if (count < 1 || count > MOST) {
+            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
+        }
+        var look = ark.node().look();
+        var from = since == null ? 0 : look.nowMillis() - since.toMillis();
+        var found = ark.node()
+                .history(new AdminRequest.Operations(
+                        Objects.toString(tag, ""), Objects.toString(node, ""), Math.max(0, from), count));
+        if (found.operations().isEmpty()) {
+            // what was deleted is found by its operations; a name that never was is a mistake
+            if (tag != null) {
+                Found.resource(look, tag);
+            }
+            if (node != null) {
+                Found.node(look, node);
+            }
+        }
+        var history = new HistoryView(
+                found.operations().stream()
+                        .map(operation -> OperationRow.of(operation, look.nowMillis()))
+                        .toList(),
+                found.gaps());
+        ark.print(
+                () -> ark.banner(look) + text().list(history),
+                () -> Json.document("ark.history/1", look, "history", history),
+                () -> history.operations().stream().map(OperationRow::id).toList());
+    }
+
+    private HistoryText text() {
+        return new HistoryText(ark.console().page(), ZoneId.systemDefault());
+    }
+}

@@ -1,0 +1,171 @@
+package io.genericark.shell.command.history;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.LogText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.EachNode;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.NodeLogReader;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.LoggedLine;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "logs",
+        description = {
+            "Shows the logs of all nodes, in order of time.",
+            "Exit code 3 if a node did not answer; the others are shown."
+        })
+public final class LogsCommand implements Callable<Integer> {
+    private static final int SHOWN = 100;
+    private static final int MOST = 10_000;
+    private static final long ASK_EVERY_MILLIS = 1_000;
+
+    private final Ark ark;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "keep showing new lines until Ctrl-C")
+    private boolean follow;
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            completionCandidates = NodeNames.class,
+            description = "only the log of this node")
+    private @Nullable NodeId node;
+
+    @Option(names = "--since", paramLabel = "TIME", description = "only lines from this long ago or later, such as 1h")
+    private @Nullable Duration since;
+
+    @Option(
+            names = "--level",
+            paramLabel = "LEVEL",
+            description = "only lines of this level or a more severe one: error, warn, info, debug or trace")
+    private Level level = Level.TRACE;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            completionCandidates = TagNames.class,
+            description = "only lines that name this resource or one of its hierarchy")
+    private @Nullable Tag tag;
+
+    @Option(
+            names = {"-n", "--count"},
+            paramLabel = "NUMBER",
+            description = "how many at most; default: " + SHOWN + ", with --since " + MOST)
+    private @Nullable Integer count;
+
+    LogsCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var most = count == null ? (since == null ? SHOWN : MOST) : count;
+        if (most < 1 || most > MOST) {
+            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, most));
+        }
+        var look = ark.node().look();
+        var from = since == null ? 0 : Math.max(0, look.nowMillis() - since.toMillis());
+        var reader = new NodeLogReader(ark.node(), from, level, Objects.toString(tag, ""));
+        var found = EachNode.ask(nodes(look), each -> reader.latest(each, most));
+        var lines = LoggedLine.merged(found.answers(), NodeLogReader.Part::lines);
+        var text = text(look);
+        lines.subList(Math.max(0, lines.size() - most), lines.size()).forEach(line -> print(line, text));
+        if (node != null && found.missing().containsKey(node)) {
+            throw Objects.requireNonNull(found.missing().get(node));
+        }
+        found.missing().forEach((each, why) -> ark.tell(Message.of("note: no log of {}: {}", each, why.message())));
+        if (since != null && lines.size() > most) {
+            ark.tell(Message.of(
+                    "note: these are only the latest {} lines of that time. Next: choose with --level, --tag or --node",
+                    most));
+        }
+        if (follow) {
+            follow(reader, found);
+        }
+        return (found.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
+    }
+
+    /** The nodes of the cluster; this one also while it is in none. */
+    private SortedSet<NodeId> nodes(ClusterSnapshot look) {
+        if (node != null) {
+            return new TreeSet<>(List.of(Found.node(look, node).id()));
+        }
+        var all = new TreeSet<>(look.state().nodes().keySet());
+        all.add(look.report().node());
+        return all;
+    }
+
+    private LogText text(ClusterSnapshot look) {
+        var width = nodes(look).stream()
+                .mapToInt(each -> each.value().length())
+                .max()
+                .orElse(1);
+        return new LogText(ark.console().page(), ZoneId.systemDefault(), width);
+    }
+
+    private void print(LoggedLine line, LogText text) {
+        ark.print(() -> text.line(line), () -> Json.document("ark.log/1", line), List::of);
+    }
+
+    /** Says once that a node does not answer, and goes on; also when the one on this machine restarts. */
+    private void follow(NodeLogReader reader, EachNode<NodeLogReader.Part> first) throws InterruptedException {
+        var last = new HashMap<NodeId, Long>();
+        var silent = new TreeSet<>(first.missing().keySet());
+        remember(last, first.answers());
+        var look = ark.node().look();
+        while (!ark.console().out().checkError()) {
+            ark.console().time().pause(ASK_EVERY_MILLIS);
+            var next = EachNode.ask(
+                    nodes(look),
+                    each -> last.containsKey(each)
+                            ? reader.after(each, last.getOrDefault(each, 0L), MOST)
+                            : reader.latest(each, SHOWN));
+            var text = text(look);
+            LoggedLine.merged(next.answers(), NodeLogReader.Part::lines).forEach(line -> print(line, text));
+            remember(last, next.answers());
+            next.missing().forEach((each, why) -> {
+                if (silent.add(each)) {
+                    ark.tell(Message.of("note: no log of {} for now: {}", each, why.getMessage()));
+                }
+            });
+            silent.removeAll(next.answers().keySet());
+            look = newest(look);
+        }
+    }
+
+    private static void remember(Map<NodeId, Long> last, Map<NodeId, NodeLogReader.Part> answers) {
+        answers.forEach((each, part) -> last.merge(each, part.last(), Math::max));
+    }
+
+    /** Nodes may join meanwhile. */
+    private ClusterSnapshot newest(ClusterSnapshot look) {
+        try {
+            return ark.node().look();
+        } catch (CommandFailure restarting) {
+            return look;
+        }
+    }
+}

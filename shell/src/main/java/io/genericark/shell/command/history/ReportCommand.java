@@ -1,0 +1,109 @@
+package io.genericark.shell.command.history;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
+import io.genericark.core.history.HistoryGap;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.NodeRole;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.render.ReportText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.EachNode;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.MonthReport;
+import io.genericark.shell.view.OperationRow;
+import io.genericark.shell.view.QuorumView;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "report", description = "Prints the failovers, downtime and rehearsals of a month.")
+public final class ReportCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Option(
+            names = "--month",
+            arity = "0..1",
+            paramLabel = "MONTH",
+            description = "such as 2026-11, or last; default: this month")
+    private String month = "";
+
+    @Option(names = "--html", description = "as a page for the browser, to print or to send")
+    private boolean html;
+
+    ReportCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var zone = ZoneId.systemDefault();
+        var look = ark.node().look();
+        var asked = month(YearMonth.from(Instant.ofEpochMilli(look.nowMillis()).atZone(zone)));
+        var history = ark.node()
+                .history(new AdminRequest.Operations(
+                        "", "", Math.max(0, MonthReport.begin(asked, zone)), HistoryCommand.MOST));
+        var nodes = look.state().nodes().values().stream()
+                .filter(node -> node.role() != NodeRole.WITNESS)
+                .map(ClusterNode::id)
+                .toList();
+        var days = EachNode.ask(
+                nodes,
+                node -> ark.node()
+                        .ofNode(new AdminRequest.Rehearsals(node), AdminReply.Rehearsed.class)
+                        .days());
+        var caveats = caveats(look, history, MonthReport.begin(asked.plusMonths(1), zone));
+        days.missing()
+                .forEach((node, why) ->
+                        caveats.add(Message.of("The rehearsals of {} are missing: {}", node, why.message())));
+        var report = MonthReport.of(look, asked, zone, history.operations(), days.answers(), caveats);
+        var text = new ReportText(report, ark.console().page(), zone);
+        ark.print(
+                html ? text::html : text::text,
+                () -> Json.document("ark.report/1", report),
+                () -> report.interruptions().stream().map(OperationRow::id).toList());
+        return Exit.OK.code();
+    }
+
+    private static List<Message> caveats(ClusterSnapshot look, AdminReply.History history, long endMillis) {
+        var caveats = new ArrayList<Message>();
+        if (!look.hasQuorum()) {
+            caveats.add(QuorumView.of(look).warning());
+        }
+        if (history.operations().size() >= HistoryCommand.MOST) {
+            caveats.add(Message.of(
+                    "Only the latest {} operations were read; earlier ones are missing.", HistoryCommand.MOST));
+        }
+        history.gaps().stream()
+                .filter(gap -> gap.fromMillis() < endMillis)
+                .map(HistoryGap::why)
+                .distinct()
+                .forEach(why -> caveats.add(Message.of(
+                        "Operations may be missing on {}: {}", look.report().node(), why)));
+        return caveats;
+    }
+
+    private YearMonth month(YearMonth present) {
+        if (month.isEmpty() || month.equals("last")) {
+            return month.isEmpty() ? present : present.minusMonths(1);
+        }
+        if (!month.matches("[0-9]{4}-(0[1-9]|1[0-2])")) {
+            throw new CommandFailure(
+                    Exit.USAGE, Message.of("'{}' is not a month. Next: ark report --month {}", month, present));
+        }
+        var asked = YearMonth.parse(month);
+        if (asked.isAfter(present)) {
+            throw new CommandFailure(
+                    Exit.USAGE, Message.of("{} has not begun. Next: ark report --month {}", month, present));
+        }
+        return asked;
+    }
+}

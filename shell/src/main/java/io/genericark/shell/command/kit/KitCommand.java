@@ -1,0 +1,151 @@
+package io.genericark.shell.command.kit;
+
+import io.genericark.admin.AdminReply.Kit;
+import io.genericark.admin.AdminReply.KitList;
+import io.genericark.admin.AdminRequest.PushKit;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command.UnpushKit;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.KitNames;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.render.KitText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.KitProblems;
+import io.genericark.shell.view.KitRow;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "kit",
+        description = "Lists kits, copies them to other nodes, and helps to write new ones.",
+        subcommands = {
+            KitNewCommand.class,
+            KitLintCommand.class,
+            KitTestCommand.class,
+            KitDocsCommand.class,
+            KitIamCommand.class
+        })
+public final class KitCommand {
+    private record One(Kit kit, KitRow nodes) {}
+
+    private final Ark ark;
+
+    KitCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(name = "list", description = "Lists the kits, and the kit files that cannot be used.")
+    int list(
+            @Option(names = "--nodes", description = "show the version and hash on each node, and mark differences")
+                    boolean nodes) {
+        return nodes ? listNodes() : listHere();
+    }
+
+    private int listHere() {
+        KitList kits = ark.node().kits();
+        ark.print(
+                () -> KitText.list(kits, ark.console().page()),
+                () -> Json.document("ark.kits/1", kits),
+                () -> kits.kits().stream().map(Kit::name).toList());
+        return Exit.OK.code();
+    }
+
+    private int listNodes() {
+        var look = ark.node().look();
+        var rows = KitRow.all(look);
+        ark.print(
+                () -> ark.banner(look)
+                        + KitText.nodes(
+                                rows, KitProblems.of(look), ark.console().page()),
+                () -> Json.document("ark.kits-on-nodes/1", look, "kits", rows),
+                () -> rows.stream().map(KitRow::kit).toList());
+        return Exit.OK.code();
+    }
+
+    @Command(name = "show", description = "Shows a kit: parameters, timeouts, abilities, and the version on each node.")
+    int show(@Parameters(paramLabel = "KIT", completionCandidates = KitNames.class) String name) {
+        var kit = KitCheck.find(ark.node().kitsFor(name), name);
+        var look = ark.node().look();
+        var row = KitRow.of(look, KitCompatibility.bare(name));
+        ark.print(
+                () -> KitText.one(kit) + KitCheck.list(kit) + "\n\n"
+                        + KitText.nodes(List.of(row), List.of(), ark.console().page()),
+                () -> Json.document("ark.kit/1", new One(kit, row)),
+                () -> List.of(kit.name()));
+        return Exit.OK.code();
+    }
+
+    @Command(
+            name = "push",
+            description = "Copies a script kit, as it is now on this node's disk, to all nodes. Each writes it once.")
+    int push(
+            @Parameters(paramLabel = "KIT", completionCandidates = KitNames.class) String name,
+            @Option(
+                            names = "--with",
+                            paramLabel = "PATH",
+                            description = "another file or directory to copy, in addition to what the kit may import;"
+                                    + " relative to scripts/; may be repeated")
+                    @Nullable
+                    List<String> helpers,
+            @Option(
+                            names = "--to",
+                            paramLabel = "NODE,...",
+                            split = ",",
+                            completionCandidates = NodeNames.class,
+                            description = "only these nodes; default: all, including those that join later")
+                    @Nullable
+                    List<NodeId> to,
+            @Mixin WaitOptions wait)
+            throws InterruptedException {
+        refuseArchive(KitCompatibility.bare(name));
+        return new CommandSubmitter(ark)
+                .push(
+                        new PushKit(
+                                KitCompatibility.bare(name),
+                                orNone(helpers),
+                                new TreeSet<>(orNone(to)),
+                                CommandSubmitter.SUBMIT_MILLIS),
+                        wait);
+    }
+
+    private void refuseArchive(String name) {
+        ark.node().kits().kits().stream()
+                .filter(kit -> KitCompatibility.bare(kit.name()).equals(name))
+                .filter(kit -> LocalKits.isArchive(Path.of(kit.source())))
+                .findFirst()
+                .ifPresent(kit -> {
+                    throw new CommandFailure(
+                            Exit.REFUSED,
+                            Message.of(
+                                    "{} is a kit of {}, and only script kits can be pushed. Next, on each node without it: ark"
+                                            + " plugin install FILE",
+                                    name,
+                                    kit.source()));
+                });
+    }
+
+    /** An option that was not given is null. */
+    private static <T> List<T> orNone(@Nullable List<T> given) {
+        return given == null ? new ArrayList<>() : given;
+    }
+
+    @Command(name = "unpush", description = "Stops distributing a pushed kit. Existing copies are kept.")
+    int unpush(@Parameters(paramLabel = "KIT") String name) {
+        return new CommandSubmitter(ark).now(new UnpushKit(KitCompatibility.bare(name)));
+    }
+}

@@ -1,0 +1,106 @@
+package io.genericark.shell.command.kit;
+
+import io.genericark.authoring.template.ApiRepository;
+import io.genericark.authoring.template.KitTemplate;
+import io.genericark.core.Message;
+import io.genericark.kitclient.plugins.PluginApi;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "new", description = "Creates a working kit from a template, for you to adapt.")
+final class KitNewCommand implements Callable<Integer> {
+    private static final Path SCRIPTS = Path.of("scripts");
+
+    private record Made(String kit, String language, List<String> files) {}
+
+    private final Ark ark;
+
+    @Parameters(paramLabel = "NAME", description = "letters, digits and '-'")
+    private String name = "";
+
+    @Option(names = "--lang", required = true, paramLabel = "LANGUAGE", description = "js, python, executable or java")
+    private KitTemplate language = KitTemplate.JS;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "where to create it; default: ./scripts if it exists and the kit is a script, else here")
+    private @Nullable Path directory;
+
+    KitNewCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var repository = ApiRepository.ofThisInstallation();
+        var version = apiVersion(repository);
+        var files = write(repository, version.orElse(PluginApi.VERSION + "-SNAPSHOT")).stream()
+                .map(Path::toString)
+                .toList();
+        var made = new Made(name, language.name().toLowerCase(Locale.ROOT), files);
+        ark.print(() -> String.join("\n", files) + "\n", () -> Json.document("ark.kit-new/1", made), () -> files);
+        if (language == KitTemplate.JAVA && version.isEmpty()) {
+            ark.tell(Message.of(
+                    "warning: {} does not exist, so Maven will not find plugin-api. Next: copy the directory"
+                            + " 'maven' of an installation of ark there",
+                    repository.directory()));
+        }
+        ark.tell(Message.of("Next: {}", next(files.getFirst())));
+        return Exit.OK.code();
+    }
+
+    private static Optional<String> apiVersion(ApiRepository repository) {
+        try {
+            return repository.version();
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    Exit.FAILED, Message.of("cannot read {}: {}", repository.directory(), e.getMessage()));
+        }
+    }
+
+    private List<Path> write(ApiRepository repository, String version) {
+        try {
+            return language.write(new KitTemplate.Names(name, version, PluginApi.VERSION, repository), where());
+        } catch (FileAlreadyExistsException e) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "{} already exists; nothing was written. Next: choose another name, or --dir DIR",
+                            e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot write the kit: {}", e.getMessage()));
+        }
+    }
+
+    private Path where() {
+        if (directory != null) {
+            return directory;
+        }
+        return language != KitTemplate.JAVA && Files.isDirectory(SCRIPTS) ? SCRIPTS : Path.of("");
+    }
+
+    private String next(String first) {
+        return switch (language) {
+            case JS, PYTHON -> "ark kit test " + first;
+            case EXECUTABLE -> "ark kit test " + Path.of(first).getParent();
+            case JAVA -> "mvn -f " + first + " package; then see README.md next to it";
+        };
+    }
+}

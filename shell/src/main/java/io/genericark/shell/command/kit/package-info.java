@@ -1,0 +1,5 @@
+/**
+ * The {@code kit} and {@code plugin} commands.
+ */
+@org.jspecify.annotations.NullMarked
+package io.genericark.shell.command.kit;

@@ -1,0 +1,153 @@
+package io.genericark.shell.command.node;
+
+import io.genericark.admin.DisruptionBudget;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command.SetMode;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.ProgressLine;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.DurationText;
+import io.genericark.shell.view.Progress;
+import io.genericark.shell.view.QuorumView;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Maintenance of one node at a time, for upgrades that begin on several nodes at once. The state decides, so that a lost connection or a
+ * repeated command does no harm.
+ */
+final class MaintenanceTurn {
+    private static final long LOOK_EVERY_MILLIS = 500;
+
+    private final Ark ark;
+    private final CommandSubmitter submitter;
+    private final NodeId node;
+    private final Duration longest;
+    private final long began;
+    /** Whether another node was first, after both had found that it is their turn. */
+    private boolean overtaken;
+
+    /** What it waits for, and what an administrator can do about that. */
+    private record Obstacle(String why, String next) {}
+
+    MaintenanceTurn(Ark ark, NodeId node, Duration longest) {
+        this.ark = ark;
+        this.submitter = new CommandSubmitter(ark);
+        this.node = node;
+        this.longest = longest;
+        this.began = ark.console().time().nowMillis();
+    }
+
+    /** Begins the maintenance when the others keep quorum without the node. Of two that begin together, the log decides which is first. */
+    int begin() throws InterruptedException {
+        while (true) {
+            var before = Found.node(await(this::missing), node).mode();
+            if (before == NodeMode.STANDBY) {
+                return submitter.unchanged(
+                        node + " is in standby and has no services to keep. Next, there: systemctl stop ark");
+            }
+            try {
+                return submitter.service(new SetMode(node, NodeMode.MAINTENANCE), new WaitOptions(), this::isFirst);
+            } catch (CommandFailure failure) {
+                if (!overtaken) {
+                    throw failure;
+                }
+                overtaken = false;
+                withdraw(before);
+            }
+        }
+    }
+
+    private Progress isFirst(ClusterSnapshot look) {
+        if (Found.node(look, node).mode() != NodeMode.MAINTENANCE) {
+            return new Progress.Going(Message.of("{} is not in maintenance yet", node));
+        }
+        var missing = missing(look);
+        overtaken = missing.isPresent();
+        return missing.isPresent()
+                ? new Progress.Failed(missing.get().why())
+                : new Progress.Done(Message.of(
+                        "{} is in maintenance: its services keep running while ark is stopped there, but"
+                                + " unprotected. Next, there: systemctl stop ark",
+                        node));
+    }
+
+    private void withdraw(NodeMode before) {
+        var now = Found.node(ark.node().look(), node).mode();
+        if (now != before) {
+            submitter.quietly(new SetMode(node, before));
+        }
+    }
+
+    /** Ends the maintenance when the node is back and protects its services again. */
+    int end() throws InterruptedException {
+        var _ = await(this::away);
+        return submitter.applied(new SetMode(node, NodeMode.ONLINE));
+    }
+
+    private Optional<Obstacle> missing(ClusterSnapshot look) {
+        if (!look.hasQuorum()) {
+            return withoutQuorum(look);
+        }
+        return switch (new DisruptionBudget(look.state(), look.report()).of(node)) {
+            case DisruptionBudget.Now _ -> Optional.empty();
+            case DisruptionBudget.Later(String why, String next) -> Optional.of(new Obstacle(why, next));
+            case DisruptionBudget.Never(String why, String next) ->
+                throw new CommandFailure(Exit.REFUSED, Message.of("{}. Nothing was done. Next: {}", why, next));
+        };
+    }
+
+    private Optional<Obstacle> away(ClusterSnapshot look) {
+        var known = Found.node(look, node);
+        if (!look.hasQuorum()) {
+            return withoutQuorum(look);
+        }
+        if (known.presence() != MembershipState.JOINED || !known.suspectedBy().isEmpty()) {
+            return Optional.of(new Obstacle(node + " is not back yet", "ark node show " + node));
+        }
+        return UnprotectedServices.on(look.state(), node).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Obstacle(node + " has not taken its services over yet", "ark status"));
+    }
+
+    private static Optional<Obstacle> withoutQuorum(ClusterSnapshot look) {
+        return Optional.of(new Obstacle(QuorumView.of(look).warning().text(), "ark quorum status"));
+    }
+
+    /** Returns the first snapshot without an obstacle. */
+    private ClusterSnapshot await(Function<ClusterSnapshot, Optional<Obstacle>> obstacle) throws InterruptedException {
+        var line = new ProgressLine(ark.console());
+        while (true) {
+            var look = ark.node().look();
+            Found.node(look, node);
+            var found = obstacle.apply(look);
+            if (found.isEmpty()) {
+                line.end();
+                return look;
+            }
+            var waited = ark.console().time().nowMillis() - began;
+            if (waited >= longest.toMillis()) {
+                line.end();
+                throw new CommandFailure(
+                        Exit.WAITED_TOO_LONG,
+                        Message.of(
+                                "nothing was changed within {}: {}. Next: {}",
+                                DurationText.text(waited),
+                                found.get().why(),
+                                found.get().next()));
+            }
+            line.show(Message.of("waiting: {}", found.get().why()), waited);
+            ark.console().time().pause(LOOK_EVERY_MILLIS);
+        }
+    }
+}

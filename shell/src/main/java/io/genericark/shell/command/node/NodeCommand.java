@@ -1,0 +1,172 @@
+package io.genericark.shell.command.node;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command.ConfirmLost;
+import io.genericark.core.command.Command.ConfirmReleased;
+import io.genericark.core.command.Command.SetMode;
+import io.genericark.core.machine.ReleaseConfirmations;
+import io.genericark.core.state.NodeMode;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.command.syntax.OnOff;
+import io.genericark.shell.render.NodeText;
+import io.genericark.shell.render.StatusText;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.Names;
+import io.genericark.shell.view.NodeRow;
+import io.genericark.shell.view.Progress;
+import io.genericark.shell.view.StatusView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "node",
+        description = "Shows nodes, changes what they may run, and adds, replaces and removes them.",
+        subcommands = {
+            NodeDrainCommand.class,
+            NodeFenceCommand.class,
+            NodeAddCommand.class,
+            NodeReplaceCommand.class,
+            NodeRemoveCommand.class,
+            NodeSetCommand.class
+        })
+public final class NodeCommand {
+    private final Ark ark;
+
+    NodeCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(name = "list", description = "Lists the nodes.")
+    int list() {
+        var look = ark.node().look();
+        var status = StatusView.of(look);
+        var console = ark.console();
+        ark.print(
+                () -> ark.banner(look) + new StatusText(status, console.page()).nodes(),
+                () -> Json.document("ark.nodes/1", look, "nodes", status.nodes()),
+                () -> status.nodes().stream().map(NodeRow::node).toList());
+        return Exit.OK.code();
+    }
+
+    @Command(name = "show", description = "Shows everything known about a node.")
+    int show(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
+        var look = ark.node().look();
+        Found.node(look, node);
+        var row = StatusView.of(look).nodes().stream()
+                .filter(n -> n.node().equals(node.value()))
+                .findFirst()
+                .orElseThrow();
+        ark.print(
+                () -> ark.banner(look) + NodeText.of(look, row),
+                () -> Json.document("ark.node/1", look, "shown", row),
+                () -> List.of(row.node()));
+        return Exit.OK.code();
+    }
+
+    @Command(name = "standby", description = "Moves all resources off a node and places none there; asks first.")
+    int standby(
+            @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
+            @Option(names = "--yes", description = "do not ask") boolean yes,
+            @Mixin WaitOptions wait)
+            throws InterruptedException {
+        var command = new SetMode(node, NodeMode.STANDBY);
+        if (!yes) {
+            var refused = new Plans(ark).confirm(ark.node().look(), command);
+            if (refused.isPresent()) {
+                return refused.get().code();
+            }
+        }
+        return new CommandSubmitter(ark).service(command, wait, look -> Progress.empty(look, node));
+    }
+
+    @Command(name = "resume", description = "Lets a node in standby run resources again.")
+    int resume(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
+        return new CommandSubmitter(ark).now(new SetMode(node, NodeMode.ONLINE));
+    }
+
+    @Command(
+            name = "maintenance",
+            description =
+                    "on: resources on this node are not checked, recovered or moved. They keep running while ark is"
+                            + " stopped or upgraded there, but unprotected: even if the machine dies, no other node takes"
+                            + " them over. If the node fails while ark runs, they stop and wait for this node. off: back"
+                            + " to normal.")
+    int maintenance(
+            @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
+            @Parameters(paramLabel = "on|off") OnOff onOff,
+            @Option(
+                            names = "--wait",
+                            paramLabel = "TIME",
+                            description =
+                                    "on: wait until the others keep quorum without this node, also when several nodes"
+                                            + " begin at once. off: wait until the node is back and protects its services."
+                                            + " After this time nothing is changed, and the exit code is 6")
+                    @Nullable
+                    Duration wait)
+            throws InterruptedException {
+        if (wait != null) {
+            var turn = new MaintenanceTurn(ark, node, wait);
+            return switch (onOff) {
+                case ON -> turn.begin();
+                case OFF -> turn.end();
+            };
+        }
+        return new CommandSubmitter(ark)
+                .applied(new SetMode(
+                        node,
+                        switch (onOff) {
+                            case ON -> NodeMode.MAINTENANCE;
+                            case OFF -> NodeMode.ONLINE;
+                        }));
+    }
+
+    @Command(
+            name = "confirm-lost",
+            description =
+                    "Confirms that the machine is powered off, so its resources fail over immediately, also those that were"
+                            + " left running in maintenance. Refused while another node still hears from it.")
+    int confirmLost(
+            @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
+            @Option(names = "--yes", description = "do not ask") boolean yes) {
+        var look = ark.node().look();
+        var command = new ConfirmLost(node, Found.node(look, node).incarnation(), "an operator");
+        return new Plans(ark)
+                .vouched(
+                        look,
+                        command,
+                        yes,
+                        "If " + node + " still runs, two nodes will run the same resources. Are you sure it is off?");
+    }
+
+    @Command(
+            name = "released",
+            description =
+                    "Confirms that resources a node could not release no longer run there, so other nodes may start"
+                            + " them. With TAG: only this resource. Asks first.")
+    int released(
+            @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
+            @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class) @Nullable Tag tag,
+            @Option(names = "--yes", description = "do not ask") boolean yes) {
+        var look = ark.node().look();
+        var known = Found.node(look, node);
+        var left = tag == null ? ReleaseConfirmations.left(look.state(), known) : new TreeSet<>(Set.of(tag));
+        var question = "If any part of " + (left.isEmpty() ? "it" : Names.of(left)) + " still runs on " + node
+                + ", two nodes will run it at the same time. Are you sure it is stopped there?";
+        return new Plans(ark).vouched(look, new ConfirmReleased(node, known.incarnation(), left), yes, question);
+    }
+}

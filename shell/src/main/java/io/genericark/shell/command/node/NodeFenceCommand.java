@@ -1,0 +1,75 @@
+package io.genericark.shell.command.node;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.rehearsal.Simulations;
+import io.genericark.shell.render.PlanText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "fence",
+        description = "Powers another node off with the fencing kit, without stopping its services first. Asks first.")
+final class NodeFenceCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
+    private NodeId node = Unset.NODE;
+
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    NodeFenceCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var look = ark.node().look();
+        requirePossible(look);
+        if (!yes) {
+            var steps = Simulations.lose(look.state(), node, look.nowMillis());
+            ark.tell(PlanText.of(steps, ark.console().page()).stripTrailing());
+            var refused = new Plans(ark).ask(ark.say(Message.of("Power {} off?", node)));
+            if (refused.isPresent()) {
+                return refused.get().code();
+            }
+        }
+        ark.node().fence(node);
+        ark.print(
+                () -> ark.say(Message.of("{} is off. It stays off until somebody starts it", node)) + "\n",
+                () -> Json.document("ark.fenced/1", look, "fenced", node),
+                () -> List.of(node.value()));
+        return Exit.OK.code();
+    }
+
+    private void requirePossible(ClusterSnapshot look) {
+        Found.node(look, node);
+        Plans.requireQuorum(look);
+        if (look.state().fencing() == null) {
+            throw new CommandFailure(Exit.REFUSED, "the cluster has no fencing kit. Next: ark cluster set fencing KIT");
+        }
+        if (node.equals(look.report().node())) {
+            throw new CommandFailure(
+                    Exit.REFUSED, Message.of("{} cannot fence itself. Next: run this on another node", node));
+        }
+        if (look.isHeard(node) && look.reached() <= look.state().majority()) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "without {} the cluster would lose quorum and stop all services. Next: ark quorum", node));
+        }
+    }
+}

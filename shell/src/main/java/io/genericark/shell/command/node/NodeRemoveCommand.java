@@ -1,0 +1,48 @@
+package io.genericark.shell.command.node;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command.RemoveNode;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.NodeChangeView;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "remove",
+        description =
+                "Removes a node for good; asks first. If it runs, it moves its resources to other nodes and stops."
+                        + " A node that is still being added is not added.")
+final class NodeRemoveCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
+    private NodeId node = new NodeId("unnamed");
+
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    NodeRemoveCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var question = "The resources on " + node + " move to other nodes, and ark stops there. Remove " + node + "?";
+        if (!yes && !ark.console().confirms(question)) {
+            ark.tell("nothing was done");
+            return Exit.FAILED.code();
+        }
+        return new CommandSubmitter(ark)
+                .service(new RemoveNode(node), wait, look -> NodeChangeView.removed(look, node));
+    }
+}

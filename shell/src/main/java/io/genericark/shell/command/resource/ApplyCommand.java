@@ -1,0 +1,62 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.core.Message;
+import io.genericark.core.command.Command.Switchover;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.rehearsal.SwitchoverPlan;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.Progress;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "apply",
+        description = "Carries out a plan of switchover --plan without asking, unless the plan has changed since.")
+public final class ApplyCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(paramLabel = "PLAN-ID", description = "as printed by ark switchover --plan")
+    private String id = "";
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "recorded with the event")
+    private String reason = "";
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    ApplyCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var look = ark.node().look();
+        Plans.requireQuorum(look);
+        var command = SwitchoverPlan.commandOf(look.state(), id, "")
+                .orElseThrow(() -> new CommandFailure(
+                        Exit.NOT_FOUND,
+                        Message.of("{} is not a plan of this cluster. Next: ark switchover TAG --to NODE --plan", id)));
+        if (!Plans.of(look, command).id().equals(id)) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "plan {} is out of date: it was carried out, or the cluster has changed. Nothing was done. Next:"
+                                    + " ark switchover {} --to {} --plan",
+                            id,
+                            command.tag(),
+                            command.to()));
+        }
+        return new CommandSubmitter(ark)
+                .service(
+                        new Switchover(command.tag(), command.to(), reason, command.overlook()),
+                        wait,
+                        now -> Progress.toService(now, command.tag(), command.to()));
+    }
+}

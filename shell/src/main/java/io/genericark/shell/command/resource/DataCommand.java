@@ -1,0 +1,71 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command.AcceptData;
+import io.genericark.core.command.Command.OutdateData;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.DataText;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.DataView;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "data", description = "Shows which nodes have a current copy of replicated data, as data status does.")
+public final class DataCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    DataCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        return status();
+    }
+
+    @Command(name = "status", description = "Shows the state of each copy. Exit code 3 if one is not current.")
+    int status() {
+        var look = ark.node().look();
+        var copies = DataView.of(look.state());
+        var behind = copies.stream().filter(copy -> !copy.current()).toList();
+        ark.print(
+                () -> ark.banner(look) + DataText.of(copies, look, ark.console().page()),
+                () -> Json.document("ark.data/1", look, "copies", copies),
+                () -> behind.stream()
+                        .map(copy -> copy.tag() + " " + copy.node())
+                        .toList());
+        return (behind.isEmpty() && look.hasQuorum() ? Exit.OK : Exit.DEGRADED).code();
+    }
+
+    @Command(
+            name = "accept",
+            description = "Lets a node take over with a copy that is not current. The writes that it lacks are lost."
+                    + " Asks first.")
+    int accept(
+            @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
+            @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
+            @Option(names = "--yes", description = "do not ask") boolean yes) {
+        var look = ark.node().look();
+        var command = new AcceptData(tag, node, look.state().dataOf(tag).version());
+        var question = Message.of("The writes that the copy of {} on {} lacks will be lost. Use it?", tag, node);
+        return new Plans(ark).vouched(look, command, yes, ark.say(question));
+    }
+
+    @Command(
+            name = "outdate",
+            description = "For the handlers of replicated storage: marks the copies on all other nodes as outdated."
+                    + " Only after exit code 0 may this node write alone.")
+    int outdate(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
+        return new CommandSubmitter(ark)
+                .now(new OutdateData(tag, ark.node().look().report().node()));
+    }
+}

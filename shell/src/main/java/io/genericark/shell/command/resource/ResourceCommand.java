@@ -1,0 +1,82 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command.ClearFailures;
+import io.genericark.core.command.Command.DeleteResource;
+import io.genericark.core.command.Command.Depend;
+import io.genericark.core.command.Command.SetMonitoring;
+import io.genericark.core.command.Command.Undepend;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.command.syntax.OnOff;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "resource",
+        description = "Creates, changes and shows resources.",
+        subcommands = {
+            ResourceListCommand.class,
+            ResourceShowCommand.class,
+            ResourceTreeCommand.class,
+            ResourceCreateCommand.class,
+            ResourceSetCommand.class,
+            ResourceUnsetCommand.class,
+            ResourceExtendCommand.class,
+            ResourceUnextendCommand.class,
+            ResourceCheckCommand.class,
+            ResourcePreflightCommand.class,
+            ResourcePlanCommand.class
+        })
+public final class ResourceCommand {
+    private final Ark ark;
+
+    ResourceCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Command(name = "depend", description = "PARENT needs CHILD: CHILD is restored first and removed last.")
+    int depend(
+            @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
+            @Parameters(paramLabel = "CHILD", completionCandidates = TagNames.class) Tag child) {
+        return new CommandSubmitter(ark).now(new Depend(parent, child));
+    }
+
+    @Command(name = "undepend", description = "Removes the dependency of PARENT on CHILD.")
+    int undepend(
+            @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
+            @Parameters(paramLabel = "CHILD", completionCandidates = TagNames.class) Tag child) {
+        return new CommandSubmitter(ark).now(new Undepend(parent, child));
+    }
+
+    @Command(name = "delete", description = "Deletes a resource. It must be out of service and have no dependencies.")
+    int delete(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
+        return new CommandSubmitter(ark).now(new DeleteResource(tag));
+    }
+
+    @Command(
+            name = "clear",
+            description = "Clears recorded failures of a hierarchy, so that those nodes are tried again at once.")
+    int clear(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
+        return new CommandSubmitter(ark).now(new ClearFailures(tag));
+    }
+
+    @Command(
+            name = "maintenance",
+            description =
+                    "on: the resource is not checked, recovered or moved. If its node stops or fails, it stops and"
+                            + " waits for that node. off: back to normal.")
+    int maintenance(
+            @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
+            @Parameters(paramLabel = "on|off") OnOff onOff) {
+        return new CommandSubmitter(ark)
+                .now(new SetMonitoring(
+                        tag,
+                        switch (onOff) {
+                            case ON -> Monitoring.MAINTENANCE;
+                            case OFF -> Monitoring.ON;
+                        }));
+    }
+}

@@ -1,0 +1,172 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command.CreateResource;
+import io.genericark.core.command.Command.SetColocation;
+import io.genericark.core.command.Command.SetFailover;
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.PasswordHints;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.completion.ExtensionNames;
+import io.genericark.shell.command.completion.KitNames;
+import io.genericark.shell.command.completion.ParameterNames;
+import io.genericark.shell.command.completion.PolicyNames;
+import io.genericark.shell.command.syntax.Durations;
+import io.genericark.shell.command.syntax.Extensions;
+import io.genericark.shell.command.syntax.PolicyHelp;
+import io.genericark.shell.command.syntax.PolicyTable;
+import io.genericark.shell.view.KitRow;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(name = "create", description = "Creates a resource, out of service. To bring it in service: ark restore TAG.")
+final class ResourceCreateCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(index = "0", paramLabel = "TAG", description = "name of the resource, unique in the cluster")
+    private Tag tag = Unset.TAG;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "parameters of its kit. NODE/NAME=VALUE: on that node only")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(
+            names = "--kit",
+            required = true,
+            paramLabel = "KIT",
+            completionCandidates = KitNames.class,
+            description = "the kit that manages this resource; see ark kit list")
+    private String kit = "";
+
+    @Option(names = "--id", paramLabel = "ID", description = "the id that the kit uses for it; default: the tag")
+    private @Nullable String id;
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "the same, as an option; may be repeated")
+    private Map<String, String> named = new LinkedHashMap<>();
+
+    @Option(
+            names = "--extend",
+            paramLabel = "NODE:PRIORITY,...",
+            completionCandidates = ExtensionNames.class,
+            description = "nodes where it may run, priority 1 first; default: all voters")
+    private @Nullable String extend;
+
+    @Option(
+            names = "--policy",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = PolicyNames.class,
+            descriptionKey = PolicyHelp.KEY)
+    private Map<String, String> policy = new LinkedHashMap<>();
+
+    ResourceCreateCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Spec
+    void describePolicies(CommandSpec spec) {
+        spec.resourceBundle(new PolicyHelp());
+    }
+
+    @Override
+    public Integer call() {
+        parameters = new LinkedHashMap<>(parameters);
+        parameters.putAll(named);
+        var found = KitCheck.find(ark.node().kitsToUse(kit), kit);
+        var given = NodeParameters.split(parameters);
+        KitCheck.complete(found, given);
+        var colocation = PolicyTable.COLOCATION.change(Colocation.ANY, PolicyTable.COLOCATION.takeFrom(policy));
+        var failover = PolicyTable.FAILOVER.change(FailoverPolicy.DEFAULT, PolicyTable.FAILOVER.takeFrom(policy));
+        var resource = new Resource(
+                tag,
+                kit,
+                id == null ? tag.value() : id,
+                given.everywhere(),
+                given.byNode(),
+                extend == null ? new TreeMap<>() : Extensions.parse(extend),
+                PolicyTable.RESOURCE.change(policyOf(found), policy),
+                io.genericark.core.resource.DesiredState.OUT_OF_SERVICE,
+                io.genericark.core.resource.Monitoring.ON);
+        var exit = new CommandSubmitter(ark).now(new CreateResource(resource));
+        if (!failover.equals(FailoverPolicy.DEFAULT)) {
+            new CommandSubmitter(ark).quietly(new SetFailover(tag, failover));
+        }
+        if (!colocation.equals(Colocation.ANY)) {
+            new CommandSubmitter(ark).quietly(new SetColocation(tag, colocation));
+        }
+        warnWhereMissing(resource, found);
+        tellLongRelease(resource);
+        PasswordHints.of(tag, parameters).forEach(ark::tell);
+        return exit;
+    }
+
+    private void tellLongRelease(Resource resource) {
+        var millis = resource.policy().releaseMillis();
+        if (millis > 0 && !policy.containsKey("release")) {
+            ark.tell(Message.of(
+                    "note: with this kit a release of {} may take {}, and after a failover the next node waits"
+                            + " for it. To change that: ark resource set {} --policy release=TIME",
+                    tag,
+                    Durations.text(millis),
+                    tag));
+        }
+    }
+
+    /** The kit may be installed there later; until then the resource cannot run there. */
+    private void warnWhereMissing(Resource resource, AdminReply.Kit kit) {
+        var look = ark.node().look();
+        var row = KitRow.of(look, KitCompatibility.bare(resource.kit()));
+        var known = look.state().resources().getOrDefault(resource.tag(), resource);
+        var missing = row.places().stream()
+                .filter(p -> p.state().equals("missing") || p.state().equals("none"))
+                .map(KitRow.Place::node)
+                .filter(n -> known.priorities().containsKey(new NodeId(n)))
+                .toList();
+        if (!missing.isEmpty() && resource.kit().indexOf(':') < 0) {
+            ark.tell(Message.of(
+                    "warning: kit {} is not installed on {}, so {} cannot run there. Next{}",
+                    row.kit(),
+                    String.join(" ", missing),
+                    resource.tag(),
+                    LocalKits.isArchive(Path.of(kit.source()))
+                            ? ", on each of these nodes: ark plugin install FILE"
+                            : Message.of(": ark kit push {}", row.kit())));
+        }
+    }
+
+    private static Policy policyOf(AdminReply.Kit kit) {
+        return Policy.DEFAULT
+                .withRestoreTimeoutMillis(kit.restoreTimeoutMillis())
+                .withRemoveTimeoutMillis(kit.removeTimeoutMillis())
+                .withCheckTimeoutMillis(kit.checkTimeoutMillis())
+                .withRecoverTimeoutMillis(kit.recoverTimeoutMillis())
+                .withReleaseMillis(Math.min(kit.releaseMillis(), Policy.LONGEST_RELEASE_MILLIS));
+    }
+}

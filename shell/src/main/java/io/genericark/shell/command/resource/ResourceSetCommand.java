@@ -1,0 +1,169 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.PasswordHints;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.ParameterNames;
+import io.genericark.shell.command.completion.PolicyNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.command.syntax.PolicyHelp;
+import io.genericark.shell.command.syntax.PolicyTable;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.Progress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@picocli.CommandLine.Command(
+        name = "set",
+        description =
+                "Changes parameters and policies of a resource. Policies take effect at once, parameters at the next"
+                        + " restore: a running resource keeps the old ones until then.")
+final class ResourceSetCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
+    private Tag tag = Unset.TAG;
+
+    @Parameters(
+            index = "1..*",
+            completionCandidates = ParameterNames.class,
+            paramLabel = "NAME=VALUE",
+            description = "parameters of its kit. NODE/NAME=VALUE: on that node only")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "the same, as an option; may be repeated")
+    private Map<String, String> named = new LinkedHashMap<>();
+
+    @Option(
+            names = "--policy",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = PolicyNames.class,
+            descriptionKey = PolicyHelp.KEY)
+    private Map<String, String> policy = new LinkedHashMap<>();
+
+    @Option(
+            names = "--now",
+            description =
+                    "if it runs with old parameters, restart its hierarchy on the same node; shows the plan and asks"
+                            + " first")
+    private boolean now;
+
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    ResourceSetCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Spec
+    void describePolicies(CommandSpec spec) {
+        spec.resourceBundle(new PolicyHelp());
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        parameters = new LinkedHashMap<>(parameters);
+        parameters.putAll(named);
+        if (parameters.isEmpty() && policy.isEmpty() && !now) {
+            throw new CommandFailure(Exit.USAGE, "nothing to set: give NAME=VALUE or --policy NAME=VALUE");
+        }
+        var look = ark.node().look();
+        var changes = changes(look, Found.resource(look, tag));
+        var restart = now && isRestartNeeded(look, changes);
+        var refused = confirm(look, changes, restart);
+        if (refused.isPresent()) {
+            return refused.get().code();
+        }
+        var submitter = new CommandSubmitter(ark);
+        changes.forEach(restart ? submitter::quietly : submitter::now);
+        PasswordHints.of(tag, parameters).forEach(ark::tell);
+        if (restart) {
+            var owner = look.state().placementOf(tag).owner();
+            return submitter.service(new Command.Restart(tag), wait, l -> Progress.toService(l, tag, owner));
+        }
+        return changes.isEmpty()
+                ? submitter.unchanged(tag + " does not run with parameters that have changed since")
+                : Exit.OK.code();
+    }
+
+    private List<Command> changes(ClusterSnapshot look, Resource resource) {
+        var changes = new ArrayList<Command>();
+        if (!parameters.isEmpty()) {
+            var given = NodeParameters.split(parameters);
+            var named = new TreeSet<>(given.everywhere().keySet());
+            given.byNode().values().forEach(own -> named.addAll(own.keySet()));
+            var kit = KitCheck.find(ark.node().kitsToUse(resource.kit()), resource.kit());
+            KitCheck.known(kit, named);
+            KitCheck.readable(kit, given.everywhere());
+            given.byNode().values().forEach(own -> KitCheck.readable(kit, own));
+            if (!given.everywhere().isEmpty()) {
+                changes.add(new Command.SetParameters(tag, given.everywhere()));
+            }
+            given.byNode().forEach((node, own) -> changes.add(new Command.SetNodeParameters(tag, node, own)));
+        }
+        var others = new LinkedHashMap<>(policy);
+        var failover = PolicyTable.FAILOVER.takeFrom(others);
+        var colocation = PolicyTable.COLOCATION.takeFrom(others);
+        if (!others.isEmpty()) {
+            changes.add(new Command.SetPolicy(tag, PolicyTable.RESOURCE.change(resource.policy(), others)));
+        }
+        if (!failover.isEmpty()) {
+            var now = look.state().policies().rules().failoverOf(tag);
+            changes.add(new Command.SetFailover(tag, PolicyTable.FAILOVER.change(now, failover)));
+        }
+        if (!colocation.isEmpty()) {
+            var now = look.state().policies().rules().colocationOf(tag);
+            changes.add(new Command.SetColocation(tag, PolicyTable.COLOCATION.change(now, colocation)));
+        }
+        return changes;
+    }
+
+    /** True when the resource would run with other parameters than the configured ones after these changes. */
+    private boolean isRestartNeeded(ClusterSnapshot look, List<Command> changes) {
+        return Plans.after(look, changes).placementOf(tag).restoredWith().containsKey(tag);
+    }
+
+    /** Fails before anything is changed if the restart is impossible. Other neighbours may stop the resource, too. */
+    private Optional<Exit> confirm(ClusterSnapshot look, List<Command> changes, boolean restart) {
+        if (!restart && changes.stream().noneMatch(Command.SetColocation.class::isInstance)) {
+            return Optional.empty();
+        }
+        var all = new ArrayList<>(changes);
+        if (restart) {
+            all.add(new Command.Restart(tag));
+        }
+        if (yes) {
+            Plans.steps(look, all);
+            return Optional.empty();
+        }
+        return new Plans(ark).confirm(look, all);
+    }
+}

@@ -1,0 +1,69 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Command.Unextend;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@picocli.CommandLine.Command(
+        name = "unextend",
+        description = "Removes a node from those where a resource may run, and so its whole hierarchy.")
+final class ResourceUnextendCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
+    private Tag tag = Unset.TAG;
+
+    @Parameters(index = "1", paramLabel = "NODE", completionCandidates = NodeNames.class)
+    private NodeId node = Unset.NODE;
+
+    @Option(names = "--hierarchy", description = "remove it from every resource of the hierarchy")
+    private boolean hierarchy;
+
+    ResourceUnextendCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var submitter = new CommandSubmitter(ark);
+        if (!hierarchy) {
+            return submitter.now(new Unextend(tag, node));
+        }
+        var look = ark.node().look();
+        var commands = members(look);
+        if (commands.isEmpty()) {
+            return submitter.unchanged("nothing of the hierarchy of " + tag + " is extended to " + node);
+        }
+        Plans.requirePossible(look, commands);
+        commands.forEach(submitter::now);
+        return Exit.OK.code();
+    }
+
+    private List<Command> members(ClusterSnapshot look) {
+        Found.resource(look, tag);
+        Found.node(look, node);
+        return Hierarchies.of(look.state(), tag).members().stream()
+                .filter(member -> Objects.requireNonNull(
+                                look.state().resources().get(member))
+                        .priorities()
+                        .containsKey(node))
+                .map(member -> (Command) new Unextend(member, node))
+                .toList();
+    }
+}

@@ -1,0 +1,55 @@
+package io.genericark.shell.command.resource;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command.Restore;
+import io.genericark.core.kit.KitOverride;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.view.Progress;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "restore", description = "Brings a resource and what it needs in service, on the best node or on NODE.")
+public final class RestoreCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
+    private Tag tag = Unset.TAG;
+
+    @Option(names = "--on", paramLabel = "NODE", completionCandidates = NodeNames.class, description = "target node")
+    private @Nullable NodeId on;
+
+    @Option(names = "--force", description = "with --on: restore it even if its kits are missing or differ there")
+    private boolean force;
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    RestoreCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var overlook = force ? KitOverride.KITS : KitOverride.NOTHING;
+        var code = new CommandSubmitter(ark)
+                .service(new Restore(tag, on, overlook), wait, look -> Progress.toService(look, tag, on));
+        if (ark.node().look().state().placementOf(tag).restoredWith().containsKey(tag)) {
+            ark.tell(Message.of(
+                    "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
+                    tag,
+                    tag));
+        }
+        return code;
+    }
+}

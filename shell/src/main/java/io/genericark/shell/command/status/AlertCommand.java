@@ -1,0 +1,176 @@
+package io.genericark.shell.command.status;
+
+import io.genericark.alert.Alert;
+import io.genericark.alert.AlertsFile;
+import io.genericark.alert.Destination;
+import io.genericark.alert.Outbox;
+import io.genericark.alertsender.Delivery;
+import io.genericark.config.ArkConfig;
+import io.genericark.config.ConfigFile;
+import io.genericark.config.ConfigRefusedException;
+import io.genericark.core.Message;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.render.AlertText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.AlertsView;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+@Command(
+        name = "alert",
+        description = "Shows who is told of failovers and failures, and sends test messages.",
+        footer = {
+            "",
+            "alerts.conf names the destinations: mail, webhook, command, SNS, SNMP.",
+            "Run it as the user of the node, usually root: it reads files of the node."
+        })
+public final class AlertCommand implements Callable<Integer> {
+    private record Tested(List<AlertsView.Test> results) {}
+
+    private final Ark ark;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "configuration of this machine's node; default: /etc/ark/ark.conf")
+    private Path file = Path.of("/etc/ark/ark.conf");
+
+    AlertCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        return list();
+    }
+
+    @Command(name = "list", description = "Shows the destinations, and what this node has sent to them.")
+    int list() {
+        var config = config();
+        var outbox = new Outbox(config.node().stateDir().resolve("alerts"));
+        var destinations = destinations(config);
+        try {
+            var view = AlertsView.of(destinations, outbox, ark.console().time().nowMillis());
+            ark.print(
+                    () -> AlertText.list(view, ark.console().page()),
+                    () -> Json.document("ark.alerts/1", view),
+                    () -> destinations.stream().map(Destination::name).toList());
+        } catch (IOException e) {
+            throw unreadable(outbox.directory(), e);
+        }
+        if (destinations.isEmpty()) {
+            ark.tell(Message.of("Next: write {}, then: ark alert test", config.alertsFile()));
+        }
+        return Exit.OK.code();
+    }
+
+    @Command(name = "test", description = "Sends a test message from this machine now, and shows the results.")
+    int test(
+            @Parameters(paramLabel = "DESTINATION", arity = "0..1", description = "only to this one; default: to all")
+                    @Nullable
+                    String name)
+            throws InterruptedException {
+        var config = config();
+        var all = destinations(config);
+        var chosen = all.stream()
+                .filter(each -> name == null || each.name().equals(name))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new CommandFailure(
+                    Exit.NOT_FOUND,
+                    name == null || all.isEmpty()
+                            ? Message.of(
+                                    "{} names no destination. Next: add one, as docs/operate/alerts.md shows",
+                                    config.alertsFile())
+                            : Message.of(
+                                    "there is no destination {}; {}",
+                                    name,
+                                    all.stream()
+                                            .map(Destination::name)
+                                            .collect(Collectors.joining(" ", "there are: ", ""))));
+        }
+        var results = send(chosen, config);
+        ark.print(
+                () -> AlertText.tested(results, ark.console().page()),
+                () -> Json.document("ark.alert-test/1", new Tested(results)),
+                () -> results.stream()
+                        .filter(result -> result.problem().isEmpty())
+                        .map(AlertsView.Test::destination)
+                        .toList());
+        var failed = results.stream().anyMatch(result -> !result.problem().isEmpty());
+        return (failed ? Exit.FAILED : Exit.OK).code();
+    }
+
+    private List<AlertsView.Test> send(List<Destination> destinations, ArkConfig config) throws InterruptedException {
+        var delivery = new Delivery(config.kits().secretsDir());
+        var alert = Alert.test(
+                config.cluster().name(),
+                config.node().name().value(),
+                ark.console().time().nowMillis());
+        var attempts = new ArrayList<FutureTask<AlertsView.Test>>();
+        for (var each : destinations) {
+            var attempt = new FutureTask<>(() -> new AlertsView.Test(
+                    each.name(), each.address(), delivery.failure(each, alert).orElse("")));
+            Thread.ofVirtual().start(attempt);
+            attempts.add(attempt);
+        }
+        var results = new ArrayList<AlertsView.Test>();
+        for (var attempt : attempts) {
+            try {
+                results.add(attempt.get());
+            } catch (ExecutionException e) {
+                throw new IllegalStateException(e.getCause());
+            }
+        }
+        return results;
+    }
+
+    private ArkConfig config() {
+        if (Files.notExists(file)) {
+            throw new CommandFailure(
+                    Exit.NOT_FOUND,
+                    Message.of("there is no {}. Next: ark alert --config FILE, the file of ark agent", file));
+        }
+        try {
+            return ConfigFile.load(file).config();
+        } catch (ConfigRefusedException e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static List<Destination> destinations(ArkConfig config) {
+        try {
+            return Files.exists(config.alertsFile()) ? AlertsFile.read(config.alertsFile()) : List.of();
+        } catch (ConfigRefusedException e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw unreadable(config.alertsFile(), e);
+        }
+    }
+
+    private static CommandFailure unreadable(Path what, IOException e) {
+        return e instanceof AccessDeniedException
+                ? new CommandFailure(
+                        Exit.NOT_PERMITTED,
+                        Message.of(
+                                "you may not read {}. Next: run the command as the user of the node, usually root",
+                                what))
+                : new CommandFailure(Exit.FAILED, Message.of("cannot read {}: {}", what, e));
+    }
+}

@@ -1,0 +1,35 @@
+package io.genericark.shell.command.status;
+
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.render.QuorumText;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.QuorumView;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+@Command(name = "quorum", description = "Shows whether this node reaches a majority, as quorum status does.")
+public final class QuorumCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    QuorumCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        return status();
+    }
+
+    @Command(name = "status", description = "Shows voters, lease and consensus. Exit code 3 without quorum.")
+    int status() {
+        var look = ark.node().look();
+        var quorum = QuorumView.of(look);
+        ark.print(
+                () -> ark.banner(look) + QuorumText.of(look.report().node(), quorum),
+                () -> Json.document("ark.quorum/1", look, "voting", quorum),
+                () -> List.of(quorum.quorum()));
+        return quorum.isReached() ? Exit.OK.code() : Exit.DEGRADED.code();
+    }
+}

@@ -1,0 +1,99 @@
+package io.genericark.shell.command.status;
+
+import io.genericark.core.Message;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.render.PlacesText;
+import io.genericark.shell.render.StatusText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.StatusView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "status",
+        description = "Shows quorum, nodes, resources and problems. Exit code 3 if there are problems.")
+public final class StatusCommand implements Callable<Integer> {
+    /** The order of the rows. */
+    enum By {
+        NODE,
+        RESOURCE
+    }
+
+    private final Ark ark;
+
+    @Option(
+            names = {"-w", "--watch"},
+            arity = "0..1",
+            fallbackValue = "2s",
+            paramLabel = "TIME",
+            description = "refresh until Ctrl-C; default: every 2s")
+    private @Nullable Duration every;
+
+    @Option(names = "--by", paramLabel = "WHAT", description = "node or resource: all states on all nodes")
+    private @Nullable By by;
+
+    @Option(names = "--nagios", description = "print one line, with the exit codes of a monitoring plugin: 0, 1, 2, 3")
+    private boolean nagios;
+
+    StatusCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (nagios) {
+            return new Nagios(ark).call();
+        }
+        while (every != null) {
+            show(ark.console().page().clear());
+            ark.console().time().pause(every.toMillis());
+        }
+        return show("").code();
+    }
+
+    private Exit show(String before) throws InterruptedException {
+        ClusterSnapshot look;
+        try {
+            look = ark.node().look();
+        } catch (CommandFailure unreachable) {
+            if (every == null) {
+                throw unreachable;
+            }
+            ark.console().out().print(before);
+            ark.tell(Message.of("ark: {}", unreachable.message()));
+            return unreachable.exit();
+        }
+        var status = StatusView.of(look.withChecks(ark.node().checksElsewhere(look)));
+        ark.print(
+                () -> before + text(look, status),
+                () -> Json.document("ark.status/1", status),
+                () -> List.of(status.health().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        return exit(status);
+    }
+
+    static Exit exit(StatusView status) {
+        return status.health() == StatusView.Health.OK ? Exit.OK : Exit.DEGRADED;
+    }
+
+    private String text(ClusterSnapshot look, StatusView status) {
+        var page = ark.console().page();
+        var text = new StatusText(status, page);
+        if (by == null) {
+            return text.text();
+        }
+        var places = new PlacesText(look, page);
+        return text.heading() + "\n"
+                + switch (by) {
+                    case NODE -> places.byNode();
+                    case RESOURCE -> places.byResource();
+                };
+    }
+}

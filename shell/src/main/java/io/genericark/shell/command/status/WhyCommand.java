@@ -1,0 +1,53 @@
+package io.genericark.shell.command.status;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.completion.TagAndNodeNames;
+import io.genericark.shell.render.WhyText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.WhyView;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "why", description = "Explains why a resource is where it is, or why a node is in its state.")
+public final class WhyCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(paramLabel = "TAG|NODE", completionCandidates = TagAndNodeNames.class)
+    private String name = "";
+
+    WhyCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var look = ark.node().look();
+        var why = why(look);
+        ark.print(
+                () -> ark.banner(look) + WhyText.of(why, ark.console().page(), ZoneId.systemDefault()),
+                () -> Json.document("ark.why/1", look, "why", why),
+                () -> List.of(why.subject()));
+        return Exit.OK.code();
+    }
+
+    private WhyView why(ClusterSnapshot look) {
+        if (look.state().resources().containsKey(new Tag(name))) {
+            return WhyView.ofResource(look, new Tag(name));
+        }
+        if (look.state().nodes().containsKey(new NodeId(name))) {
+            return WhyView.ofNode(look, new NodeId(name));
+        }
+        throw new CommandFailure(
+                Exit.NOT_FOUND,
+                Message.of("there is no resource and no node {}. Next: ark resource list, ark node list", name));
+    }
+}

@@ -1,0 +1,229 @@
+package io.genericark.shell.command.syntax;
+
+import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.Failover;
+import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.resource.KitMismatch;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Switchback;
+import io.genericark.shell.command.syntax.PolicyGroup.Default;
+import io.genericark.shell.command.syntax.PolicyGroup.Row;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Every policy that users can set on a resource, grouped by the record that stores it. Parsing, help, completion, plans, export and
+ * {@code docs/reference/policies.md} all follow from these rows.
+ */
+public final class PolicyTable {
+    public static final PolicyGroup<Policy> RESOURCE = new PolicyGroup<>(
+            Policy.DEFAULT,
+            List.of(
+                    new Row<>(
+                            "check-interval",
+                            PolicyType.duration("10s"),
+                            Policy::checkIntervalMillis,
+                            Policy::withCheckIntervalMillis,
+                            """
+            How often the node checks the resource while it is in service.
+            Each check runs the kit's `quickCheck`. A shorter interval detects a failed service sooner and costs more CPU time.
+            Heartbeats detect a failed node, whatever this interval is."""),
+                    new Row<>("failures", PolicyType.count("1"), Policy::failuresToAct, Policy::withFailuresToAct, """
+            How many checks in a row must fail before the node acts.
+            With `failures=3` and `check-interval=10s`, the node tolerates two failed checks and acts on the third, about
+            20 seconds after the first. One successful check resets the count.
+
+            To act means to run the kit's `recover` on the same node, and to fail over if that does not help; see
+            [`local-recovery`](#local-recovery). This policy does not limit the number of failovers. It counts only checks that
+            find the resource not in service; [`unanswered`](#unanswered) counts the checks that get no answer."""),
+                    new Row<>(
+                            "unanswered",
+                            PolicyType.countOrNever("3"),
+                            Policy::unansweredToAct,
+                            Policy::withUnansweredToAct,
+                            """
+            How many checks in a row the service may leave unanswered before the node acts.
+            A check is unanswered when the service or its disk hangs. The node then runs `recover`, and fails over if that does
+            not help. Each node is tried once. If the service hangs on all nodes, it stays on the last one until you run
+            `ark resource clear TAG`.
+
+            With `0`, an unanswered check is only a warning. Use `0` if a failover cannot help, for example when all nodes
+            mount the same NFS server."""),
+                    new Row<>(
+                            "restore-timeout",
+                            PolicyType.duration("60s"),
+                            Default.FROM_KIT,
+                            Policy::restoreTimeoutMillis,
+                            Policy::withRestoreTimeoutMillis,
+                            """
+            How long the kit may take to start the resource.
+            A `restore` that takes longer is stopped and counts as failed. The same limit applies to `deepCheck`."""),
+                    new Row<>(
+                            "remove-timeout",
+                            PolicyType.duration("30s"),
+                            Default.FROM_KIT,
+                            Policy::removeTimeoutMillis,
+                            Policy::withRemoveTimeoutMillis,
+                            """
+            How long the kit may take to stop the resource gracefully.
+            If `remove` takes longer, the node stops the resource by force."""),
+                    new Row<>(
+                            "check-timeout",
+                            PolicyType.duration("15s"),
+                            Default.FROM_KIT,
+                            Policy::checkTimeoutMillis,
+                            Policy::withCheckTimeoutMillis,
+                            """
+            How long one `quickCheck` may take.
+            A check of a local service that takes longer counts as [unanswered](#unanswered). A check that asks AWS or
+            another machine and takes longer is only a warning."""),
+                    new Row<>(
+                            "recover-timeout",
+                            PolicyType.duration("60s"),
+                            Default.FROM_KIT,
+                            Policy::recoverTimeoutMillis,
+                            Policy::withRecoverTimeoutMillis,
+                            """
+            How long the kit may take to repair the resource on the same node.
+            A `recover` that takes longer is stopped and counts as failed."""),
+                    new Row<>(
+                            "local-recovery",
+                            PolicyType.oneOf(LocalRecovery.class),
+                            Policy::localRecovery,
+                            Policy::with,
+                            """
+            Whether the node tries to repair a failed resource before it fails over.
+            With `on`, the node first runs the kit's `recover`, if the kit has one. With `off`, a failed resource fails over
+            at once, and `ark vip repair` is refused."""),
+                    new Row<>("switchback", PolicyType.oneOf(Switchback.class), Policy::switchback, Policy::with, """
+            Whether the hierarchy moves back when a node with a better priority returns.
+            The policy of the topmost resource applies to the whole hierarchy.
+
+            - `intelligent`: the hierarchy stays where it is until you run `ark switchover`.
+            - `automatic`: the hierarchy moves back, which interrupts the service once more. It does not return to a node
+              that you moved it away from, unless that node has left the cluster and rejoined since.
+
+            Automatic switchback obeys [`failover`](#failover): `site` keeps it within the site, and `ask` and `notify`
+            prevent it."""),
+                    new Row<>(
+                            "kit-mismatch",
+                            PolicyType.oneOf(KitMismatch.class),
+                            Policy::kitMismatch,
+                            Policy::with,
+                            """
+            Whether the resource may move to a node that has a different copy of its kit.
+            The cluster compares each node's kit with the kit that last ran the resource. `ark kit list` shows differences.
+
+            - `avoid`: such a node gets the resource only if no other node can take it.
+            - `refuse`: such a node never gets the resource, even if the service then stays down.
+            - `allow`: such a node is treated like any other."""),
+                    new Row<>(
+                            "release",
+                            PolicyType.durationUpTo(Policy.LONGEST_RELEASE_MILLIS, "12s"),
+                            Default.FROM_KIT,
+                            Policy::releaseMillis,
+                            Policy::withReleaseMillis,
+                            """
+            How long a node that has lost its lease needs to stop the resource.
+            The next node waits that long before it starts the resource, so a longer time makes the failover from a lost node
+            slower. Raise it if stopping is slow, for example when unmounting a file system must write cached data first.
+            The wait is never shorter than the cluster's `fence` time; `0s` means just that time."""),
+                    new Row<>(
+                            "deep-check-interval",
+                            PolicyType.durationOrOff(1, "1h"),
+                            Policy::deepCheckMillis,
+                            Policy::withDeepCheckMillis,
+                            """
+            How often the node runs the kit's slower, more thorough `deepCheck`.
+            A deep check that finds the resource not in service counts towards [`failures`](#failures). Any other finding is
+            a warning. With `off`, only `ark resource check TAG --deep` runs a deep check.""")));
+
+    public static final PolicyGroup<FailoverPolicy> FAILOVER = new PolicyGroup<>(
+            FailoverPolicy.DEFAULT,
+            List.of(
+                    new Row<>(
+                            "failover",
+                            PolicyType.oneOf(Failover.class),
+                            FailoverPolicy::failover,
+                            FailoverPolicy::with,
+                            """
+            What happens when the resource fails, or when its node is lost or stopped.
+            A hierarchy moves as a whole, so the strictest policy among its resources applies.
+
+            - `automatic`: the hierarchy moves to the node with the best priority that can take it.
+            - `site`: the hierarchy moves to the best node of the same site, and waits if there is none.
+              `ark node set NODE site=NAME` assigns a site.
+            - `ask`: the hierarchy waits for `ark failover approve TAG` or `ark failover reject TAG`, or until
+              [`failover-timeout`](#failover-timeout) expires.
+            - `notify`: the hierarchy waits. `ark status` and an event name the command that moves it.
+
+            A waiting hierarchy starts again on its own node as soon as that node can take it. The policy does not limit your
+            own requests: `ark restore`, `ark switchover`, `ark node standby` and the removal of a node."""),
+                    new Row<>(
+                            "failover-timeout",
+                            PolicyType.durationOrOff(0, "10m"),
+                            FailoverPolicy::answerMillis,
+                            FailoverPolicy::withAnswerMillis,
+                            """
+            How long `failover=ask` waits for your answer.
+            After that time, [`failover-default`](#failover-default) is the answer. With `off`, the cluster waits indefinitely."""),
+                    new Row<>(
+                            "failover-default",
+                            PolicyType.oneOf(FailoverAnswer.class),
+                            FailoverPolicy::unanswered,
+                            FailoverPolicy::with,
+                            """
+            The answer to `failover=ask` when nobody answers in time.
+            With `approve`, the hierarchy fails over. With `reject`, it waits for its own node, or is retried there."""),
+                    new Row<>(
+                            "switchback-delay",
+                            PolicyType.durationOrOff(0, "10m"),
+                            FailoverPolicy::switchbackDelayMillis,
+                            FailoverPolicy::withSwitchbackDelayMillis,
+                            """
+            How long a returned node must stay healthy before `switchback=automatic` moves the hierarchy back.
+            Healthy means that the node can take the hierarchy, no other node suspects it, and `ark doctor` reports no error
+            there. Any interruption restarts the delay. The policy of the topmost resource applies."""),
+                    new Row<>(
+                            "reboot-after",
+                            PolicyType.restartsOrOff(FailoverPolicy.MOST_RETRIES, "3"),
+                            FailoverPolicy::rebootAfter,
+                            FailoverPolicy::withRebootAfter,
+                            """
+            After how many failed restarts the machine reboots, if the hierarchy can run on no other node.
+            The machine also reboots if the failed service cannot be stopped. There is no second reboot until the service has
+            run for 10 minutes, and none during maintenance. See [One server](../guides/one-server.md).""")));
+
+    public static final PolicyGroup<Colocation> COLOCATION = new PolicyGroup<>(
+            Colocation.ANY,
+            List.of(
+                    new Row<>("avoid", PolicyType.TAGS, Colocation::avoid, Colocation::avoiding, """
+            Resources whose node this resource avoids if another node can take it.
+            The policy applies when the cluster chooses a node; it moves nothing that is running. Each tag stands for its whole
+            hierarchy."""),
+                    new Row<>("never-with", PolicyType.TAGS, Colocation::neverWith, Colocation::neverWith, """
+            Resources with which this resource never shares a node.
+            The policy binds only the resource that has it. If `batch` has `never-with=db` and `db` fails over to the node of
+            `batch`, then `batch` stops there, and starts on another node or waits. For a moment, both run on that node.
+            If neither may displace the other, set the policy on both."""),
+                    new Row<>("only-with", PolicyType.TAGS, Colocation::onlyWith, Colocation::onlyWith, """
+            Resources whose node this resource must run on.
+            If `cache` has `only-with=db`, it follows `db`. The policy sets no start order, and a failure of `cache` does not
+            move `db`. If both must start in order and move together, use `ark resource depend cache db` instead.""")));
+
+    public static final List<PolicyGroup<?>> GROUPS = List.of(RESOURCE, FAILOVER, COLOCATION);
+
+    private PolicyTable() {}
+
+    public static Stream<Row<?, ?>> rows() {
+        return GROUPS.stream().flatMap(group -> group.rows().stream());
+    }
+
+    /** All policies with sample values, on one line. */
+    static String synopsis() {
+        return rows().map(row -> row.name() + "=" + row.type().sample()).collect(Collectors.joining(" "));
+    }
+}

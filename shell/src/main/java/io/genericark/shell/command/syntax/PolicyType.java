@@ -1,0 +1,139 @@
+package io.genericark.shell.command.syntax;
+
+import io.genericark.core.Message;
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Policy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The values that a policy accepts, and how they are typed. Pure.
+ *
+ * @param sample as the help shows it; {@code |} separates the values that completion offers
+ * @param accepted the valid values, in words
+ * @param parser throws {@link IllegalArgumentException} or picocli's {@code TypeConversionException} for an invalid value
+ * @param printer writes what the parser reads
+ * @param problem the message for the name of a policy and an invalid value
+ */
+public record PolicyType<V>(
+        String sample,
+        String accepted,
+        Function<String, V> parser,
+        Function<V, String> printer,
+        BiFunction<String, String, Message> problem) {
+    private static final String OFF = "off";
+    private static final String LONGEST = Policy.LONGEST_MILLIS / 86_400_000 + "d";
+
+    static final PolicyType<SortedSet<Tag>> TAGS = new PolicyType<>(
+            "TAG,...",
+            "tags such as db,batch, or empty",
+            text -> text.isEmpty()
+                    ? new TreeSet<>()
+                    : Arrays.stream(text.split(",", -1)).map(Tag::new).collect(Collectors.toCollection(TreeSet::new)),
+            tags -> tags.stream().map(Tag::value).collect(Collectors.joining(",")),
+            (name, value) -> Message.of("policy {} must be tags such as db,batch, or empty, not {}", name, value));
+
+    private PolicyType(String sample, String accepted, Function<String, V> parser, Function<V, String> printer) {
+        this(
+                sample,
+                accepted,
+                parser,
+                printer,
+                (name, value) -> Message.of("policy " + name + " must be " + accepted + ", not " + value));
+    }
+
+    /** A positive duration, in milliseconds. */
+    static PolicyType<Long> duration(String sample) {
+        return new PolicyType<>(
+                sample,
+                "a duration from 1ms to " + LONGEST + ", such as 10s",
+                text -> millis(text, 1, Policy.LONGEST_MILLIS),
+                Durations::text);
+    }
+
+    /** A duration that may be 0. */
+    static PolicyType<Long> durationUpTo(long mostMillis, String sample) {
+        return new PolicyType<>(
+                sample,
+                "a duration of at most " + Durations.text(mostMillis) + ", such as " + sample,
+                text -> millis(text, 0, mostMillis),
+                Durations::text);
+    }
+
+    /** {@code off} is stored as 0. */
+    static PolicyType<Long> durationOrOff(long leastMillis, String sample) {
+        return new PolicyType<>(
+                OFF + "|" + sample,
+                "off or a duration up to " + LONGEST + ", such as " + sample,
+                text -> text.equals(OFF) ? 0 : millis(text, leastMillis, Policy.LONGEST_MILLIS),
+                millis -> millis == 0 ? OFF : Durations.text(millis));
+    }
+
+    /** A number that is 1 or more. */
+    static PolicyType<Integer> count(String sample) {
+        return new PolicyType<>(
+                sample, "a whole number, 1 or more", text -> number(text, 1, Integer.MAX_VALUE), String::valueOf);
+    }
+
+    /** A number, where 0 means never. */
+    static PolicyType<Integer> countOrNever(String sample) {
+        return new PolicyType<>(
+                sample,
+                "a whole number, 0 (never) or more",
+                text -> number(text, 0, Integer.MAX_VALUE),
+                String::valueOf);
+    }
+
+    /** {@code off} is stored as 0. */
+    static PolicyType<Integer> restartsOrOff(int most, String sample) {
+        return new PolicyType<>(
+                OFF + "|" + sample,
+                "off or a number of restarts from 1 to " + most,
+                text -> text.equals(OFF) ? 0 : number(text, 1, most),
+                count -> count == 0 ? OFF : count.toString());
+    }
+
+    /** The name of a constant, in any case. */
+    static <E extends Enum<E>> PolicyType<E> oneOf(Class<E> type) {
+        List<String> names = Arrays.stream(Objects.requireNonNull(type.getEnumConstants()))
+                .map(PolicyType::lower)
+                .toList();
+        return new PolicyType<>(
+                String.join("|", names),
+                String.join(", ", names.subList(0, names.size() - 1)) + " or " + names.getLast(),
+                text -> Enum.valueOf(type, text.toUpperCase(Locale.ROOT)),
+                PolicyType::lower);
+    }
+
+    /** The values that completion offers; empty if there is no choice. */
+    public List<String> choices() {
+        return sample.contains("|") ? List.of(sample.split("\\|", -1)) : List.of();
+    }
+
+    private static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static long millis(String text, long least, long most) {
+        var millis = Durations.parse(text).toMillis();
+        if (millis < least || millis > most) {
+            throw new IllegalArgumentException(text);
+        }
+        return millis;
+    }
+
+    private static int number(String text, int least, int most) {
+        var number = Integer.parseInt(text);
+        if (number < least || number > most) {
+            throw new IllegalArgumentException(text);
+        }
+        return number;
+    }
+}

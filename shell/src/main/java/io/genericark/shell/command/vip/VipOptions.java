@@ -1,0 +1,168 @@
+package io.genericark.shell.command.vip;
+
+import io.genericark.core.Message;
+import io.genericark.core.Tag;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.crossregion.plan.Scope;
+import io.genericark.crossregion.plan.Scope.Missing;
+import io.genericark.crossregion.snapshot.Snapshot;
+import io.genericark.crossregion.snapshot.UnreadableSnapshotException;
+import io.genericark.crossregion.topology.TableId;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Inspections;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.rehearsal.VipRehearsal;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.text.TextFile;
+import io.genericark.text.UnknownEncodingException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Which VIPs to rehearse on: those of a resource, as this node observes them now, or those of a file. Options override the kit's parameters. */
+public final class VipOptions {
+    private static final String KIT = "cross-region-tgw";
+
+    @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class)
+    private @Nullable Tag tag;
+
+    @Option(
+            names = "--from-snapshot",
+            paramLabel = "FILE",
+            description = "use this stored topology instead of a TAG, and contact neither a node nor AWS")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--to",
+            paramLabel = "NODE",
+            completionCandidates = NodeNames.class,
+            description = "the node to move the VIPs to, or the id of its interface; default: they stay where they are")
+    private @Nullable String to;
+
+    @Option(names = "--create-missing", description = "create a route for the VIP in tables that have none")
+    private boolean createMissing;
+
+    @Option(
+            names = "--regions",
+            paramLabel = "REGION,...",
+            split = ",",
+            description = "change only tables in these regions; default: all")
+    private Set<String> regions = new LinkedHashSet<>();
+
+    @Option(
+            names = "--tables-include",
+            paramLabel = "TABLE,...",
+            split = ",",
+            description = "change only these tables; default: as the resource does")
+    private Set<String> include = new LinkedHashSet<>();
+
+    @Option(
+            names = "--tables-exclude",
+            paramLabel = "TABLE,...",
+            split = ",",
+            description = "do not change these tables")
+    private Set<String> exclude = new LinkedHashSet<>();
+
+    /** The VIPs of a resource, where they are. */
+    public static VipOptions of(Tag tag) {
+        var options = new VipOptions();
+        options.tag = tag;
+        return options;
+    }
+
+    /** Whether a move is asked for, not only the present state. */
+    boolean isMove() {
+        return to != null;
+    }
+
+    /** The resource, if it is all that was given. */
+    Optional<Tag> onlyTag() {
+        return file == null && to == null ? Optional.ofNullable(tag) : Optional.empty();
+    }
+
+    /** Whether this resource's kit observes what a rehearsal needs. */
+    public static boolean canRehearse(ClusterSnapshot look, Tag tag) {
+        return KitCompatibility.bare(Found.resource(look, tag).kit()).equals(KIT);
+    }
+
+    VipRehearsal rehearsal(Ark ark) {
+        try {
+            if (file != null) {
+                return stored(file);
+            }
+            if (tag != null) {
+                return live(ark, tag);
+            }
+            throw new CommandFailure(Exit.USAGE, "give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
+        } catch (UnreadableSnapshotException e) {
+            throw new CommandFailure(Exit.FAILED, Message.of("{}: {}", file == null ? tag : file, e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(Exit.NOT_FOUND, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private VipRehearsal stored(Path from) {
+        if (to == null) {
+            throw new CommandFailure(Exit.USAGE, "a rehearsal needs both --from-snapshot FILE and --to NODE");
+        }
+        try {
+            return rehearsal(TextFile.read(from), to);
+        } catch (UnknownEncodingException e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{} cannot be read: {}", from, e));
+        }
+    }
+
+    private VipRehearsal live(Ark ark, Tag of) {
+        var look = ark.node().look();
+        if (!canRehearse(look, of)) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "cannot rehearse {}: that needs the kit {}, and it has {}. Next, on the node that should"
+                                    + " have it: ark resource plan {}, or: ark vip trace {}",
+                            of,
+                            KIT,
+                            Found.resource(look, of).kit(),
+                            of,
+                            of));
+        }
+        var owner = look.state().placementOf(of).owner();
+        var node = to != null ? to : owner != null ? owner.value() : "";
+        if (node.isEmpty()) {
+            throw new CommandFailure(
+                    Exit.REFUSED, Message.of("{} is not in service on any node. Next: add --to NODE", of));
+        }
+        return rehearsal(Inspections.snapshot(ark, look, of), node);
+    }
+
+    private VipRehearsal rehearsal(String json, String node) {
+        var snapshot = Snapshot.read(json);
+        var own = snapshot.scope();
+        var scope = new Scope(
+                regions,
+                include.isEmpty() ? own.include() : tables(include),
+                own.exclude(),
+                createMissing ? Missing.CREATE : own.missing());
+        return VipRehearsal.of(snapshot, node, scope.without(tables(exclude)));
+    }
+
+    private static Set<TableId> tables(Set<String> ids) {
+        try {
+            return ids.stream().map(TableId::new).collect(Collectors.toSet());
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.genericark.shell.command.vip;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
+import io.genericark.admin.AdminRequest.Inspection;
+import io.genericark.admin.NodeReport;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.state.NodeMode;
+import io.genericark.rehearsal.RehearsalFindings;
+import io.genericark.rehearsal.RehearsedResource;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.NodeRehearsals;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.StatusText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.Problem;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "repair",
+        description = {
+            "Corrects the missing or wrong routes of a VIP, without interrupting the service.",
+            "Names what is left for you to fix. Exit code 3 if something is."
+        })
+final class VipRepairCommand implements Callable<Integer> {
+    /** A node ignores the request while it checks the resource. */
+    private static final int ATTEMPTS = 4;
+
+    private static final long ASK_EVERY_MILLIS = 250;
+    private static final Duration LONGEST = Duration.ofMinutes(5);
+
+    /** @param remaining what is still wrong */
+    private record Repair(Tag tag, NodeId owner, int changes, List<String> plan, List<Diagnostic> remaining) {}
+
+    private final Ark ark;
+
+    @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
+    private Tag tag = Unset.TAG;
+
+    @Option(names = "--plan", description = "only show what would happen; exit code 10 if anything would change")
+    private boolean plan;
+
+    VipRepairCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var look = ark.node().look();
+        var owner = owner(look);
+        var rehearsals = new NodeRehearsals(ark, LONGEST);
+        var before = observe(rehearsals, owner);
+        if (plan) {
+            print(look, new Repair(tag, owner, before.changes(), before.plan(), problems(before)));
+            return (before.changes() == 0 ? Exit.OK : Exit.HAS_CHANGES).code();
+        }
+        var after = before;
+        for (var attempt = 0; after.changes() > 0; attempt++) {
+            requireRepairable(ark.node().look(), owner, attempt);
+            recover(owner);
+            after = observe(rehearsals, owner);
+        }
+        print(look, new Repair(tag, owner, before.changes(), before.plan(), problems(after)));
+        return (problems(after).isEmpty() ? Exit.OK : Exit.DEGRADED).code();
+    }
+
+    /** Also those of the baseline, which this very rehearsal may have set. */
+    private static List<Diagnostic> problems(RehearsedResource found) {
+        return Stream.concat(found.worse().stream(), found.known().stream()).toList();
+    }
+
+    private NodeId owner(ClusterSnapshot look) {
+        Plans.requireQuorum(look);
+        var kit = Found.resource(look, tag).kit();
+        KitCheck.requireAbility(
+                KitCheck.find(ark.node().kitsToUse(kit), kit), Inspection.TRACE.name(), tag, "route a VIP");
+        var owner = look.state().placementOf(tag).owner();
+        if (owner == null || !look.stateOf(tag).inService()) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of("{} is not in service, so there is nothing to repair. Next: ark why {}", tag, tag));
+        }
+        return owner;
+    }
+
+    /** Without a plan, no changes would look like nothing to repair. */
+    private RehearsedResource observe(NodeRehearsals rehearsals, NodeId owner) {
+        var found = rehearsals.run(owner, new TreeSet<>(Set.of(tag))).stream().findFirst();
+        var unplanned = found.flatMap(result -> result.unchecked().stream()
+                .filter(each -> each.what().equals(RehearsalFindings.PLAN))
+                .findFirst());
+        if (found.isEmpty() || unplanned.isPresent()) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "{} could not read the routes of {}: {}. Next: ark rehearse {}",
+                            owner,
+                            tag,
+                            unplanned.map(Diagnostic::why).orElse("it has restarted"),
+                            tag));
+        }
+        return found.get();
+    }
+
+    private void requireRepairable(ClusterSnapshot look, NodeId owner, int attempt) {
+        var resource = Found.resource(look, tag);
+        if (resource.monitoring() != Monitoring.ON || Found.node(look, owner).mode() == NodeMode.MAINTENANCE) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "{} or {} is in maintenance, so nothing is repaired. Next: end the maintenance",
+                            tag,
+                            owner));
+        }
+        if (resource.policy().localRecovery() != LocalRecovery.ON) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "the policy of {} forbids repairs. Next: ark resource set {} --policy local-recovery=on",
+                            tag,
+                            tag));
+        }
+        if (attempt == ATTEMPTS) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "{} could not write all routes of {}. Next: ark logs --node {} --tag {}",
+                            owner,
+                            tag,
+                            owner,
+                            tag));
+        }
+    }
+
+    /** Returns when the owner runs no action of the resource. Each has a timeout. */
+    private void recover(NodeId owner) throws InterruptedException {
+        ark.node().order(new AdminRequest.Repair(owner, tag), AdminReply.Checked.class);
+        NodeReport.LocalReport local;
+        do {
+            ark.console().time().pause(ASK_EVERY_MILLIS);
+            local = ark.node()
+                    .order(new AdminRequest.Checks(owner), AdminReply.Checked.class)
+                    .resources()
+                    .get(tag);
+        } while (local != null && local.running().equals(Action.RECOVER.word()));
+    }
+
+    private void print(ClusterSnapshot look, Repair repair) {
+        ark.print(() -> text(repair), () -> Json.document("ark.vip-repair/1", look, "repair", repair), repair::plan);
+    }
+
+    private String text(Repair repair) {
+        var heading = repair.changes() == 0
+                ? Message.of("{} on {}: no route has to change", tag, repair.owner())
+                : Message.of(
+                        plan ? "{} on {}: changes to make: {}" : "{} on {}: changes made: {}",
+                        tag,
+                        repair.owner(),
+                        repair.changes());
+        var text = new StringBuilder(ark.say(heading)).append('\n');
+        repair.plan().forEach(line -> text.append("  ").append(line).append('\n'));
+        repair.remaining()
+                .forEach(problem -> text.append(StatusText.problem(
+                        new Problem(tag.value(), problem), ark.console().page())));
+        return text.toString();
+    }
+}

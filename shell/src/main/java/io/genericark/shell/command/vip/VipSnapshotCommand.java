@@ -1,0 +1,74 @@
+package io.genericark.shell.command.vip;
+
+import io.genericark.core.Message;
+import io.genericark.core.Tag;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Inspections;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "snapshot",
+        description = {
+            "Saves what the kit of a VIP observes: tables, attachments, interfaces, filters. Read-only; works on any node.",
+            "Use it anywhere with ark vip plan, verify and trace: --from-snapshot FILE --to NODE."
+        })
+final class VipSnapshotCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
+    private Tag tag = Unset.TAG;
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "must not exist yet")
+    private Path file = Path.of("");
+
+    VipSnapshotCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        if (Files.exists(file)) {
+            throw taken();
+        }
+        var look = ark.node().look();
+        write(Inspections.snapshot(ark, look, tag));
+        ark.print(
+                () -> "wrote " + file + "\nNext: ark vip plan --from-snapshot " + file + " --to NODE\n",
+                () -> Json.document("ark.vip-snapshot/1", look, "file", file.toString()),
+                () -> List.of(file.toString()));
+        return Exit.OK.code();
+    }
+
+    private void write(String text) {
+        try {
+            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+        } catch (FileAlreadyExistsException e) {
+            throw taken();
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "{} was not written: {}. Next: choose a file in an existing directory that you may write to",
+                            file,
+                            e));
+        }
+    }
+
+    private CommandFailure taken() {
+        return new CommandFailure(
+                Exit.USAGE, Message.of("{} already exists and is not overwritten. Next: choose another file", file));
+    }
+}

@@ -1,0 +1,99 @@
+package io.genericark.shell.command.vip;
+
+import io.genericark.admin.AdminReply.Inspected;
+import io.genericark.admin.AdminRequest.Inspection;
+import io.genericark.core.Tag;
+import io.genericark.crossregion.walk.Dot;
+import io.genericark.crossregion.walk.Mermaid;
+import io.genericark.crossregion.walk.Picture;
+import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.WalkJson;
+import io.genericark.crossregion.walk.WalkText;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Inspections;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.session.Exit;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "trace",
+        description = {
+            "Follows a packet to the VIP, table by table, from every source that the kit knows, and back.",
+            "With --to: as after a move to that node."
+        })
+final class VipTraceCommand implements Callable<Integer> {
+    enum Drawing {
+        MERMAID,
+        DOT
+    }
+
+    private final Ark ark;
+
+    @Mixin
+    private VipOptions vips = new VipOptions();
+
+    @Mixin
+    private WalkOptions options = new WalkOptions();
+
+    @Option(
+            names = "--draw",
+            paramLabel = "LANGUAGE",
+            description = "draw the routes as a diagram: mermaid, or dot for Graphviz")
+    private @Nullable Drawing drawing;
+
+    VipTraceCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var tag = vips.onlyTag().filter(_ -> drawing == null && !options.areGiven());
+        return tag.isPresent() ? inspection(tag.get()) : rehearsal();
+    }
+
+    /** Works with every kit that can trace. Its exit code says only whether it could. */
+    private int inspection(Tag of) {
+        var look = ark.node().look();
+        var owner = look.state().placementOf(of).owner();
+        var seen = VipOptions.canRehearse(look, of) && owner != null
+                ? new Inspected(
+                        "OK",
+                        "in service on " + owner,
+                        joined(options.walks(ark, vips), WalkText::ways).lines().toList(),
+                        List.of())
+                : Inspections.ask(ark, look, of, Inspection.TRACE, "trace");
+        ark.print(
+                () -> of + ": " + Inspections.textOfTrace(seen),
+                () -> Json.document("ark.inspection/1", look, "inspection", seen),
+                () -> List.of(seen.outcome()));
+        return seen.outcome().equals("OK") ? Exit.OK.code() : Exit.FAILED.code();
+    }
+
+    private int rehearsal() {
+        var walks = options.walks(ark, vips);
+        ark.print(
+                () -> joined(walks, this::shown),
+                () -> joined(walks, WalkJson::of),
+                () -> walks.stream().map(walk -> walk.vip().toString()).toList());
+        return walks.stream().allMatch(Walk::isGood) ? Exit.OK.code() : Exit.FAILED.code();
+    }
+
+    private String shown(Walk walk) {
+        return switch (drawing) {
+            case null -> WalkText.ways(walk);
+            case MERMAID -> Mermaid.of(Picture.of(walk));
+            case DOT -> Dot.of(Picture.of(walk));
+        };
+    }
+
+    private static String joined(List<Walk> walks, Function<Walk, String> text) {
+        return walks.stream().map(text).collect(Collectors.joining("\n"));
+    }
+}

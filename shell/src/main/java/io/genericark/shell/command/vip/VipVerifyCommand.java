@@ -1,0 +1,52 @@
+package io.genericark.shell.command.vip;
+
+import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.WalkJson;
+import io.genericark.crossregion.walk.WalkText;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.session.Exit;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "verify",
+        description = {
+            "Checks that packets from every VPC and from on premises reach a VIP and return: now, or after a move to --to.",
+            "Names what is missing, with the command that adds it. Exit code 1 if some do not arrive."
+        })
+final class VipVerifyCommand implements Callable<Integer> {
+    private final Ark ark;
+
+    @Mixin
+    private VipOptions vips = new VipOptions();
+
+    @Mixin
+    private WalkOptions options = new WalkOptions();
+
+    VipVerifyCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() {
+        var walks = options.walks(ark, vips);
+        ark.print(
+                () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
+                () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),
+                () -> wrongTables(walks));
+        return walks.stream().allMatch(Walk::isGood) ? Exit.OK.code() : Exit.FAILED.code();
+    }
+
+    private static List<String> wrongTables(List<Walk> walks) {
+        return walks.stream()
+                .flatMap(walk -> walk.ways().stream())
+                .flatMap(way -> way.wrong().stream())
+                .map(Object::toString)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

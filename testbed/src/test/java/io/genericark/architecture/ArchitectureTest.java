@@ -1,0 +1,196 @@
+package io.genericark.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchRule;
+import io.genericark.store.aws.AwsEnvironment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The arrows between the packages of the product. ARCHITECTURE.md has the map. */
+class ArchitectureTest {
+    private static final String ROOT = "io.genericark.";
+    private static final Pattern TEST_CODE = Pattern.compile(".*/io/genericark/(awssim|benchmark|demo|testing)/.*");
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.matches(TEST_CODE))
+            .importPackages("io.genericark");
+
+    @Test
+    void theCoreHasValuesAndFunctionsOnly() {
+        holds(classes()
+                .that()
+                .resideInAPackage("io.genericark.core..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "io.genericark.core..",
+                        "java.lang",
+                        "java.lang.annotation",
+                        "java.lang.invoke",
+                        "java.lang.runtime",
+                        "java.util",
+                        "java.util.function",
+                        "java.util.stream",
+                        "org.jspecify.annotations")
+                .because("what the cluster decides must be replayable anywhere: no I/O, no threads, no logging, and no"
+                        + " library that may come to decide differently in another version"));
+    }
+
+    @Test
+    void theCoreHasNoClockNoChanceAndNoEnvironment() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage("io.genericark.core..")
+                .should()
+                .dependOnClassesThat(named(
+                        "java.lang.System",
+                        "java.lang.Runtime",
+                        "java.lang.Process",
+                        "java.lang.ProcessBuilder",
+                        "java.lang.Thread",
+                        "java.lang.ThreadLocal",
+                        "java.util.Date",
+                        "java.util.Calendar",
+                        "java.util.Random",
+                        "java.util.SplittableRandom",
+                        "java.util.UUID",
+                        "java.util.Timer"))
+                .because("time and incarnations come in as values: a replica that read its own clock, or threw dice,"
+                        + " would come to differ from the others"));
+    }
+
+    @Test
+    void theCoreIteratesInAnOrderThatIsTheSameEverywhere() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage("io.genericark.core..")
+                .should()
+                .dependOnClassesThat(named(
+                        "java.util.HashMap", "java.util.HashSet", "java.util.IdentityHashMap", "java.util.WeakHashMap"))
+                .because("the order of a hash table may differ from one JVM to the next, and with it the decision:"
+                        + " use sorted collections"));
+    }
+
+    /** What each package may use of ours, apart from itself and plugin-api. Maven enforces the arrows between modules. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "release   | process        | it is about processes and files, whoever releases",
+                "process   |                | it is about processes of the operating system, whatever they are for",
+                "systemd   | process core   | it says and asks what it is given, whatever the process is for",
+                "durable   |                | it keeps bytes safe, whatever they mean",
+                "text      |                | it reads what people have written, whatever it is about",
+                "http      |                | it sends requests, whatever they ask",
+                "keys      | text           | it proves who may speak, whatever is said",
+                "config    | core keys text store.objects | it yields the core's own Timing and ids, checks the key file,"
+                        + " and reads the address of the store",
+                "heartbeat | keys           | it carries datagrams; whether one is acknowledged is decided in the core",
+                "consensus | keys store.voter | it orders bytes; what they decide is the core's business",
+                "store.aws | core http      | it calls AWS, whatever for",
+                "store.s3  | core store http | it keeps bytes in S3, whatever they mean",
+                "store.directory | core store | it keeps bytes in files, whatever they mean",
+                "history   | core codec     | it keeps what the core has derived",
+                "timing    | core durable   | it measures and advises, and changes nothing",
+                "codec     | core           | it writes the core's values and nothing else",
+                "guard     | process release | it must hold when all else is broken: it knows processes and deadlines",
+                "kitclient | process release durable text | it talks to a kit-host, and runs no kit itself",
+                "kithost   | kitclient process release durable text | kits run where nothing is decided: it knows kits,"
+                        + " child processes and files",
+                "alertsender | alert aws config core http kitclient.secrets process | it delivers what is in the outbox",
+                "shell     | admin alert alertsender audit authoring aws build codec config core crossregion durable keys"
+                        + " kitclient logging process rehearsal store text timing | it reaches a node only by the admin"
+                        + " socket, and a kit only in a kit-host",
+            })
+    void aPackageKnowsOnlyWhatItNeeds(String name, @Nullable String allowed, String why) {
+        var others = allowed == null ? List.<String>of() : List.of(allowed.split(" ", -1));
+        assertThat(others).allMatch(other -> CLASSES.containPackage(ROOT + other), "is a package");
+        holds(noClasses()
+                .that()
+                .resideInAPackage(ROOT + name + "..")
+                .should()
+                .dependOnClassesThat(describe(
+                        "are ours and neither in the package itself, plugin-api nor " + others,
+                        c -> c.getPackageName().startsWith(ROOT)
+                                && !within(c, "api")
+                                && !within(c, name)
+                                && others.stream().noneMatch(other -> within(c, other))))
+                .because(why));
+    }
+
+    @Test
+    void onlyTheKitHostSeesGraalVm() {
+        holds(noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + "kithost..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.graalvm..", "com.oracle.truffle..")
+                .because("a script must not be able to delay a heartbeat"));
+    }
+
+    @Test
+    void theMainClassesThatAreStartedByNameExist() {
+        assertThat(KitHostLaunch.MAIN).isEqualTo(KitHostMain.class.getName());
+        assertThat(SenderProcess.MAIN).isEqualTo(AlertSender.class.getName());
+    }
+
+    @Test
+    void noTestOfTheRuntimeCanReachAwsOrAMetadataService() throws IOException, NoSuchMethodException {
+        var runtime = Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "runtime");
+        var realEnvironment = AwsEnvironment.class.getMethod("ofThisProcess");
+        try (var modules = Files.list(runtime)) {
+            var tests = modules.map(module -> module.resolve("target/test-classes"))
+                    .filter(Files::isDirectory)
+                    .toList();
+            noClasses()
+                    .should()
+                    .dependOnClassesThat(named(JdkHttp.class.getName()))
+                    .orShould()
+                    .callMethod(AwsEnvironment.class, realEnvironment.getName())
+                    .because("tests name every endpoint themselves, and send nothing beyond this machine")
+                    .check(new ClassFileImporter().importPaths(tests));
+        }
+    }
+
+    @Test
+    void packagesFormNoCircle() {
+        holds(slices().matching("io.genericark.(**)")
+                .should()
+                .beFreeOfCycles()
+                .because("packages in a circle are one package that is hard to read"));
+    }
+
+    private static boolean within(JavaClass c, String ourPackage) {
+        var name = ROOT + ourPackage;
+        return c.getPackageName().equals(name) || c.getPackageName().startsWith(name + ".");
+    }
+
+    private static DescribedPredicate<JavaClass> named(String... names) {
+        var all = List.of(names);
+        return describe("are any of " + all, c -> all.contains(c.getName()));
+    }
+
+    /** A rule that selects no class fails, so that it cannot outlive its package. */
+    private static void holds(ArchRule rule) {
+        rule.allowEmptyShould(false).check(CLASSES);
+    }
+}
