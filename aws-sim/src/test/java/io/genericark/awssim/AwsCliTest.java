@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult.Delivered;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

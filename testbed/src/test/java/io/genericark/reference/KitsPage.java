@@ -1,7 +1,7 @@
 package io.genericark.reference;
 
 import io.genericark.authoring.KitPage;
-import io.genericark.kithost.protocol.KitInfo;
+import io.genericark.kitclient.protocol.KitInfo;
 import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;

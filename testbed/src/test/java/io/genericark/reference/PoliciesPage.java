@@ -1,7 +1,7 @@
 package io.genericark.reference;
 
-import io.genericark.shell.command.PolicyGroup;
-import io.genericark.shell.command.PolicyTable;
+import io.genericark.shell.command.syntax.PolicyGroup;
+import io.genericark.shell.command.syntax.PolicyTable;
 
 /** Generates {@code policies.md} from the {@link PolicyTable}. */
 final class PoliciesPage {

@@ -42,7 +42,8 @@ class TwoMachinesIT {
         cluster.boot("--bind=" + shared + ":/mnt/ark");
         cluster.onAll("cd /packages\n"
                 + page.between("### 2. The package", "### 3. The cluster").commands());
-        cluster.on("node-a", page.between("### 3. The cluster", "### 4. A service").commands());
+        cluster.on(
+                "node-a", page.between("### 3. The cluster", "### 4. A service").commands());
         cluster.serve();
         cluster.on("node-a", SECOND_PAGE_AND_UNIT);
         cluster.watch(Duration.ofMillis(50), directory.resolve("answers"));

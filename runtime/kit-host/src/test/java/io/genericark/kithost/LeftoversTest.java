@@ -4,9 +4,6 @@ import static io.genericark.kitclient.protocol.KitAction.QUICK_CHECK;
 import static io.genericark.kitclient.protocol.KitAction.REMOVE;
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.require;
-import static io.genericark.kitclient.protocol.KitAction.QUICK_CHECK;
-import static io.genericark.kitclient.protocol.KitAction.REMOVE;
-import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.kitclient.protocol.FromHost;

@@ -7,12 +7,6 @@ import static io.genericark.kitclient.protocol.KitAction.PREFLIGHT;
 import static io.genericark.kitclient.protocol.KitAction.QUICK_CHECK;
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.requireRoot;
-import static io.genericark.kitclient.protocol.KitAction.DATA_CHECK;
-import static io.genericark.kitclient.protocol.KitAction.DEEP_CHECK;
-import static io.genericark.kitclient.protocol.KitAction.PLAN;
-import static io.genericark.kitclient.protocol.KitAction.PREFLIGHT;
-import static io.genericark.kitclient.protocol.KitAction.QUICK_CHECK;
-import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

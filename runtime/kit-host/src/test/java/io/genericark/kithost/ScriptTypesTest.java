@@ -2,7 +2,6 @@ package io.genericark.kithost;
 
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.requireProgram;
-import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.kitclient.protocol.FromHost;
