@@ -1,7 +1,6 @@
 package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
@@ -57,16 +56,6 @@ class CommandLineTest {
     private void restoreWeb() {
         createWeb();
         assertThat(ark("restore", "web").code()).isZero();
-    }
-
-    @Test
-    void everyCommandInTheDocumentationExists() throws IOException {
-        var grammar = Ran.grammar();
-        assertThat(PageCommand.all())
-                .hasSizeGreaterThan(50)
-                .allSatisfy(command -> assertThatCode(
-                                () -> grammar.parseArgs(command.words().toArray(String[]::new)))
-                        .doesNotThrowAnyException());
     }
 
     @Test

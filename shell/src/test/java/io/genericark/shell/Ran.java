@@ -12,14 +12,14 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /** The result of one command line. */
-record Ran(int code, String out, String err) {
+public record Ran(int code, String out, String err) {
     /** Runs without a terminal, so nothing can be confirmed. */
     static Ran ark(Path socket, String... args) {
         return as(Console.Person.NOBODY, new SteppedTime(), socket, args);
     }
 
     /** What only parses commands, and runs none. */
-    static CommandLine grammar() {
+    public static CommandLine grammar() {
         var nowhere = new PrintWriter(new StringWriter());
         var console = new Console(nowhere, nowhere, () -> Page.PLAIN, Console.Person.NOBODY, new SteppedTime());
         return ArkCommandLine.create(console, Map.of());
