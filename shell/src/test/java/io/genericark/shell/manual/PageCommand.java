@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record PageCommand(Path page, List<String> words) {
     private static final List<String> NOT_IN_THE_GRAMMAR = List.of("agent", "demo", "aws-sim", "benchmark", "-f");
 
-    /** A shell's operators, a comment, a prompt, or the next column. */
-    private static final Pattern BETWEEN = Pattern.compile("&&|[;|<>&#()]| {2,}|^\\$ ");
+    /** A shell's operators, a comment to its end, a prompt, or the next column. */
+    private static final Pattern BETWEEN = Pattern.compile("&&|[;|<>&()]|#.*| {2,}|^\\$ ");
 
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|'[^']*'|\\S+");
 
@@ -27,9 +27,9 @@ record PageCommand(Path page, List<String> words) {
                         .flatMap(block -> block.replaceAll("\\\\\n *", "").lines()));
     }
 
-    /** Text often names a command without its arguments. Brackets around optional parts and dots are dropped. */
+    /** Text often names a command without its arguments. The notation of a synopsis is dropped. */
     static Stream<PageCommand> inText(MarkdownPage page) {
-        return in(page, page.codeSpans().map(span -> span.replaceAll("[\\[\\]]|\\.\\.\\.", "")));
+        return in(page, page.codeSpans().map(span -> span.replaceAll("\\[OPTIONS]|[\\[\\]]|\\.\\.\\.", "")));
     }
 
     private static Stream<PageCommand> in(MarkdownPage page, Stream<String> lines) {
