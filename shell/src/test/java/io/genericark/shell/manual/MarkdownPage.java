@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A Markdown file with its code, links and anchors. It knows only the syntax that our pages use. */
 record MarkdownPage(Path file, String text) {
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```[a-z]*$(.*?)^ *```$");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```([a-z]*$.*?)^ *```$");
     private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
@@ -52,8 +52,9 @@ record MarkdownPage(Path file, String text) {
         return new MarkdownPage(file, Repository.text(file));
     }
 
+    /** Each with its language as the first line. Blocks of the language {@code text} are prose, and left out. */
     Stream<String> codeBlocks() {
-        return find(BLOCK, text);
+        return find(BLOCK, text).filter(block -> !block.startsWith("text\n"));
     }
 
     Stream<String> codeSpans() {
