@@ -22,7 +22,7 @@ public abstract class PolicyContract {
     @Test
     @DisplayName("the page of the kit shows the policy as it is in the jar")
     final void shown() throws IOException {
-        var page = Path.of(System.getProperty("ark.root", "../.."), "docs", "kits", kit() + ".md");
+        var page = Path.of(String.valueOf(System.getProperty("ark.root", "../..")), "docs", "kits", kit() + ".md");
         assertThat(Files.readString(page))
                 .contains("```json\n" + IamPolicy.of(kit()).text() + "```\n");
     }
