@@ -13,19 +13,19 @@ public enum Safeguard {
     /** A lease counts from when its round was sent, not from the answers. */
     LEASE_FROM_SEND,
     /** A node acts only while its lease is valid. */
-    LET_GO_AT_LEASE_END,
+    RELEASE_AT_LEASE_END,
     /** A wall clock that jumped forward means that the machine was paused: release first, then ask. */
-    LET_GO_AT_CLOCK_JUMP,
+    RELEASE_AT_CLOCK_JUMP,
     /** Pauses that are too short for that shorten the lease, so that they cannot add up. */
     STANDSTILLS_AGE_LEASE,
     /** Nothing is started before everything that ran earlier is known to have ended. */
-    ACT_AFTER_LET_GO,
+    ACT_AFTER_RELEASE,
     /** Only the answer to the latest release shows that nothing runs. */
-    LET_GO_IS_NUMBERED,
+    RELEASE_IS_NUMBERED,
     /** A guard starts only after the guard of the node's earlier start has ended. Enforced by the guard's lock, not by the core. */
     ONE_GUARD_AT_A_TIME,
     /** A node joins only when nothing of its earlier incarnations runs. */
-    JOIN_AFTER_LET_GO,
+    JOIN_AFTER_RELEASE,
     /** A node joins only while a majority of the voters answers its heartbeats. */
     JOIN_WHEN_ANSWERED,
     /** A node that learns of its loss from a peer releases everything at once, whatever its own clock says. */

@@ -178,7 +178,7 @@ final class Actor {
             }
             case Effect.LeaveRunning e -> machine.leaveRunning(e.index());
             case Effect.ExtendLease e -> machine.arm(e.untilNanos());
-            case Effect.LetGo e -> machine.letGo(e.number());
+            case Effect.Release e -> machine.release(e.number());
             case Effect.StartAction e -> machine.start(e.order());
             case Effect.CancelAction e -> machine.cancel(e.actionId());
             case Effect.ReplaceKitHost e -> {

@@ -50,7 +50,7 @@ final class CommandText {
     /** The command, or null when the verb is not a command. */
     static @Nullable Command read(String verb, Words w) {
         return switch (verb) {
-            case "restore" -> new Command.Restore(tag(w), w.takes("on") ? node(w) : null, overlook(w));
+            case "restore" -> new Command.Restore(tag(w), w.takes("on") ? node(w) : null, kitOverride(w));
             case "remove" -> new Command.Remove(tag(w));
             case "switchover" -> switchover(w);
             case "restart" -> new Command.Restart(tag(w));
@@ -265,11 +265,11 @@ final class CommandText {
         var tag = tag(w);
         w.expect("to");
         var to = node(w);
-        var overlook = overlook(w);
-        return new Command.Switchover(tag, to, w.nextOr(""), overlook);
+        var kitOverride = kitOverride(w);
+        return new Command.Switchover(tag, to, w.nextOr(""), kitOverride);
     }
 
-    private static KitOverride overlook(Words w) {
+    private static KitOverride kitOverride(Words w) {
         return w.takes("--force") ? KitOverride.KITS : KitOverride.NOTHING;
     }
 

@@ -161,7 +161,7 @@ final class Director {
             w.expect("works");
             var tag = CommandText.tag(w);
             w.expect("on");
-            actor(w).machine.mendRelease(tag);
+            actor(w).machine.repairRelease(tag);
         }
     }
 

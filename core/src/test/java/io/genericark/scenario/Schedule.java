@@ -30,13 +30,13 @@ final class Schedule {
     }
 
     /** Runs everything that is due within this time, and {@code look} after each action. */
-    void advance(long millis, Runnable look) {
+    void advance(long millis, Runnable check) {
         var end = now + millis * MILLI;
         for (var due = queue.peek(); due != null && due.at() <= end; due = queue.peek()) {
             queue.remove(due);
             now = due.at();
             due.what().run();
-            look.run();
+            check.run();
         }
         now = end;
     }

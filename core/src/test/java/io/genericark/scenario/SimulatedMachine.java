@@ -22,7 +22,7 @@ final class SimulatedMachine {
     /** Everything that runs here has a lease, or is being released. */
     static final long NOTHING = -1;
 
-    private static final long LET_GO_MILLIS = 200;
+    private static final long RELEASE_MILLIS = 200;
     private static final long FORCE_MILLIS = 150;
     private final NodeId id;
     private final BootClock clock;
@@ -124,7 +124,7 @@ final class SimulatedMachine {
         unreleasable.put(tag, reason);
     }
 
-    void mendRelease(Tag tag) {
+    void repairRelease(Tag tag) {
         unreleasable.remove(tag);
     }
 
@@ -194,7 +194,7 @@ final class SimulatedMachine {
     }
 
     /** Releases everything on request of the node, which gets an answer. */
-    void letGo(long number) {
+    void release(long number) {
         asked = number;
         endAll();
     }
@@ -208,7 +208,7 @@ final class SimulatedMachine {
         lettingGo = true;
         var failure = failures.remove("let-go");
         var mine = life;
-        clock.in(LET_GO_MILLIS, () -> {
+        clock.in(RELEASE_MILLIS, () -> {
             if (mine == life) {
                 ended(failure);
             }
@@ -237,8 +237,8 @@ final class SimulatedMachine {
 
     private NodeEvent answer(@Nullable String failure) {
         return failure == null && !unreleasable.isEmpty()
-                ? new NodeEvent.LetGoFinished(asked, result(unreleasable.toString()), unreleasable)
-                : new NodeEvent.LetGoFinished(asked, result(failure));
+                ? new NodeEvent.ReleaseFinished(asked, result(unreleasable.toString()), unreleasable)
+                : new NodeEvent.ReleaseFinished(asked, result(failure));
     }
 
     /** Reports these kits now, and again whenever a new kit-host starts. */

@@ -45,7 +45,7 @@ class ClusterUpgradeTest {
     void theStatusShowsTheVersionOfEachNodeAndTheNextStepOfAnUpgrade() {
         var next =
                 "the rolling upgrade is not finished: node-a runs an earlier version of ark. Next: upgrade ark there";
-        cluster.answerNext(new AdminReply.Seen(cluster.state(), Samples.upgrading(cluster.report(), next)));
+        cluster.answerNext(new AdminReply.Snapshot(cluster.state(), Samples.upgrading(cluster.report(), next)));
         var status = ark("status");
         assertThat(status.out().replace("\n", " ")).contains("VERSION", "0.1", next);
         assertThat(status.code()).isEqualTo(Exit.OK.code());

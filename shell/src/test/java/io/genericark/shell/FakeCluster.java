@@ -24,7 +24,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.rehearsal.RehearsalFindings;
 import io.genericark.rehearsal.RehearsalLog;
-import io.genericark.shell.rehearsal.Rehearsal;
+import io.genericark.shell.dryrun.DryRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -155,7 +155,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     /** Every owner carries out what the state asks of it. */
     synchronized void work() {
-        state = new Rehearsal(state, atMillis).carryOut().state();
+        state = new DryRun(state, atMillis).carryOut().state();
     }
 
     public synchronized void lose(NodeId node) {
@@ -174,11 +174,11 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             return answer;
         }
         return switch (request) {
-            case AdminRequest.Look look -> {
+            case AdminRequest.GetSnapshot _ -> {
                 if (owners == Owners.AT_ONCE) {
                     work();
                 }
-                yield new AdminReply.Seen(state, report());
+                yield new AdminReply.Snapshot(state, report());
             }
             case AdminRequest.Submit submit -> new AdminReply.Submitted(submit(submit.command()));
             case AdminRequest.Operations operations -> history(operations);

@@ -3,8 +3,8 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.command.Command.Switchover;
-import io.genericark.shell.rehearsal.Rehearsal;
-import io.genericark.shell.rehearsal.Simulations;
+import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.Simulations;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.DoctorText;
 import io.genericark.shell.render.EventText;
@@ -83,27 +83,27 @@ class GoldenTest {
                     "node-list",
                     List.of(Scene.NODE_LOST, Scene.NO_QUORUM),
                     List.of(NARROW, WIDE),
-                    (look, page) -> new StatusText(StatusView.of(look), page).nodes()),
+                    (snapshot, page) -> new StatusText(StatusView.of(snapshot), page).nodes()),
             new View(
                     "resource-list",
                     List.of(Scene.NODE_LOST),
                     List.of(NARROW, WIDE),
-                    (look, page) -> new StatusText(StatusView.of(look), page).resources()),
+                    (snapshot, page) -> new StatusText(StatusView.of(snapshot), page).resources()),
             new View(
                     "resource-tree",
                     List.of(Scene.NODE_LOST),
                     List.of(NARROW, COLOUR),
-                    (look, page) -> TreeText.of(StatusView.of(look).resources(), page)),
+                    (snapshot, page) -> TreeText.of(StatusView.of(snapshot).resources(), page)),
             new View(
                     "kits",
                     List.of(Scene.IN_SERVICE, Scene.KITS_DIFFER),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> KitText.nodes(KitRow.all(look), KitProblems.of(look), page)),
+                    (snapshot, page) -> KitText.nodes(KitRow.all(snapshot), KitProblems.of(snapshot), page)),
             new View(
                     "kit-list",
                     List.of(Scene.FRESH),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> KitText.list(KitSamples.KITS, page)),
+                    (snapshot, page) -> KitText.list(KitSamples.KITS, page)),
             new View("places", List.of(Scene.NODE_LOST), List.of(NARROW, WIDE), GoldenTest::places),
             new View(
                     "events",
@@ -121,32 +121,32 @@ class GoldenTest {
                     "preflight",
                     List.of(Scene.FRESH),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> FindingsText.of(Samples.FINDINGS, page)),
+                    (snapshot, page) -> FindingsText.of(Samples.FINDINGS, page)),
             new View(
                     "doctor",
                     List.of(Scene.FRESH),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> DoctorText.of(Scene.B, Samples.EXAMINED.examinations(), page)),
+                    (snapshot, page) -> DoctorText.of(Scene.B, Samples.EXAMINED.examinations(), page)),
             new View(
                     "quorum",
                     List.of(Scene.IN_SERVICE, Scene.NO_QUORUM),
                     List.of(NARROW),
-                    (look, page) -> QuorumText.of(Scene.B, QuorumView.of(look))),
+                    (snapshot, page) -> QuorumText.of(Scene.B, QuorumView.of(snapshot))),
             new View(
                     "kit-test",
                     List.of(Scene.FRESH),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> KitSamples.tested(page)),
+                    (snapshot, page) -> KitSamples.tested(page)),
             new View(
                     "kit-lint",
                     List.of(Scene.FRESH),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> KitSamples.linted(page)),
+                    (snapshot, page) -> KitSamples.linted(page)),
             new View(
                     "plugin-list",
                     List.of(Scene.FRESH),
                     List.of(NARROW, WIDE, COLOUR),
-                    (look, page) -> PluginText.list(KitSamples.PLUGINS, page)));
+                    (snapshot, page) -> PluginText.list(KitSamples.PLUGINS, page)));
 
     @TestFactory
     Stream<DynamicTest> everyViewLooksAsItsFileSays() {
@@ -204,24 +204,24 @@ class GoldenTest {
     private static Stream<Section> sections(View view) {
         return view.scenes().stream()
                 .flatMap(scene -> view.screens().stream()
-                        .map(screen -> new Section(scene, screen, view.text().apply(scene.look(), screen.page()))));
+                        .map(screen -> new Section(scene, screen, view.text().apply(scene.snapshot(), screen.page()))));
     }
 
-    private static String status(ClusterSnapshot look, Page page) {
-        return new StatusText(StatusView.of(look), page).text();
+    private static String status(ClusterSnapshot snapshot, Page page) {
+        return new StatusText(StatusView.of(snapshot), page).text();
     }
 
-    private static String places(ClusterSnapshot look, Page page) {
-        var places = new PlacesText(look, page);
+    private static String places(ClusterSnapshot snapshot, Page page) {
+        var places = new PlacesText(snapshot, page);
         return places.byNode() + "\n" + places.byResource();
     }
 
-    private static String events(ClusterSnapshot look, Page page) {
+    private static String events(ClusterSnapshot snapshot, Page page) {
         var text = new EventText(page, ZoneOffset.UTC);
-        return look.state().events().stream().map(text::line).collect(Collectors.joining());
+        return snapshot.state().events().stream().map(text::line).collect(Collectors.joining());
     }
 
-    private static String history(ClusterSnapshot look, Page page) {
+    private static String history(ClusterSnapshot snapshot, Page page) {
         var operations = HistoryStory.operations();
         var now = operations.getLast().endMillis() + 60_000;
         var rows = operations.stream().map(o -> OperationRow.of(o, now)).toList();
@@ -233,19 +233,20 @@ class GoldenTest {
                         .collect(Collectors.joining());
     }
 
-    private static String why(ClusterSnapshot look, Page page) {
-        var ofNode = WhyText.of(WhyView.ofNode(look, Scene.A), page, ZoneOffset.UTC);
-        return look.state().resources().isEmpty()
+    private static String why(ClusterSnapshot snapshot, Page page) {
+        var ofNode = WhyText.of(WhyView.ofNode(snapshot, Scene.A), page, ZoneOffset.UTC);
+        return snapshot.state().resources().isEmpty()
                 ? ofNode
-                : ofNode + "\n" + WhyText.of(WhyView.ofResource(look, Scene.WEB), page, ZoneOffset.UTC);
+                : ofNode + "\n" + WhyText.of(WhyView.ofResource(snapshot, Scene.WEB), page, ZoneOffset.UTC);
     }
 
-    private static String plans(ClusterSnapshot look, Page page) {
-        var state = look.state();
-        var move = new Rehearsal(state, look.nowMillis())
+    private static String plans(ClusterSnapshot snapshot, Page page) {
+        var state = snapshot.state();
+        var move = new DryRun(state, snapshot.nowMillis())
                 .submit(new Switchover(Scene.WEB, Scene.B, ""))
                 .carryOut()
                 .steps();
-        return PlanText.of(move, page) + "\n" + PlanText.of(Simulations.lose(state, Scene.A, look.nowMillis()), page);
+        return PlanText.of(move, page) + "\n"
+                + PlanText.of(Simulations.lose(state, Scene.A, snapshot.nowMillis()), page);
     }
 }

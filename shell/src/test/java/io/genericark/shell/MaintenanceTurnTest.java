@@ -87,7 +87,7 @@ class MaintenanceTurnTest {
 
     @Test
     void ofTwoThatBeginTogetherTheLaterOneWithdrawsAndWaits() {
-        var before = new AdminReply.Seen(cluster.state(), cluster.report());
+        var before = new AdminReply.Snapshot(cluster.state(), cluster.report());
         cluster.submit(new SetMode(A, NodeMode.MAINTENANCE));
         cluster.answerNext(before);
 

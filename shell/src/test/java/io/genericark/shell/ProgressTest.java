@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProgressTest {
     @Test
     void aMoveThatTheOldNodeBlocksEndsWithTheReasonAndTheWayOut() {
-        var progress = Progress.toService(Scene.RELEASE_BLOCKED.look(), new Tag("mail"), Scene.B);
+        var progress = Progress.toService(Scene.RELEASE_BLOCKED.snapshot(), new Tag("mail"), Scene.B);
 
         assertThat(progress).isInstanceOf(Progress.Failed.class);
         assertThat(progress.text())

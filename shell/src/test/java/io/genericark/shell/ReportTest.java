@@ -27,7 +27,7 @@ class ReportTest extends WithWebService {
             Instant.parse("2025-12-02T00:00:00Z").toEpochMilli();
 
     private static MonthReport report(YearMonth month, List<Message> caveats) {
-        var seen = Scene.IN_SERVICE.look();
+        var seen = Scene.IN_SERVICE.snapshot();
         var worse = new TreeSet<>(Set.of(WEB));
         var days = List.of(
                 new RehearsalDay("2025-10-31", worse, worse),

@@ -19,7 +19,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
-import io.genericark.shell.rehearsal.Rehearsal;
+import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +53,7 @@ enum Scene {
     private static final long START_MILLIS = 1_764_000_000_000L;
     private static final long SECOND = 1_000;
 
-    ClusterSnapshot look() {
+    ClusterSnapshot snapshot() {
         var quorum = this == NO_QUORUM ? Quorum.NO : Quorum.YES;
         var story = story(new Story(ClusterState.EMPTY, START_MILLIS).form());
         var nodes = story.state.nodes();
@@ -110,7 +110,7 @@ enum Scene {
 
         /** Every owner carries out what the state asks of it. */
         Story carriedOut() {
-            return new Story(new Rehearsal(state, atMillis).carryOut().state(), atMillis + SECOND);
+            return new Story(new DryRun(state, atMillis).carryOut().state(), atMillis + SECOND);
         }
 
         Story report(NodeId by, Tag tag, ResourceState reached, String note) {

@@ -141,8 +141,8 @@ public final class CoreScale {
     private void take(StepResult next) {
         view = next.view();
         for (var effect : ReportBatches.of(next.effects(), ReportBatches.FEWEST)) {
-            if (effect instanceof Effect.LetGo letGo) {
-                events.add(new NodeEvent.LetGoFinished(letGo.number(), ActionResult.OK));
+            if (effect instanceof Effect.Release release) {
+                events.add(new NodeEvent.ReleaseFinished(release.number(), ActionResult.OK));
             } else if (effect instanceof Effect.SendHeartbeat heartbeat) {
                 events.add(new NodeEvent.AckReceived(heartbeat.to(), 1, heartbeat.round(), state.votersVersion()));
             } else if (effect instanceof Effect.StartAction start) {

@@ -5,8 +5,8 @@ import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Timeline;
 import io.genericark.demo.prompt.DemoPrompt;
-import io.genericark.demo.scenario.Rehearsal;
 import io.genericark.demo.scenario.Scenario;
+import io.genericark.demo.scenario.ScenarioRun;
 import io.genericark.demo.scenario.Scenarios;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -110,7 +110,7 @@ public final class DemoMain implements Callable<Integer> {
         if (chosen.isEmpty()) {
             return interactive(installation);
         }
-        var verdict = new Rehearsal(chosen.get(), names(), installation, new Timeline(System.out::println)).run();
+        var verdict = new ScenarioRun(chosen.get(), names(), installation, new Timeline(System.out::println)).run();
         System.out.println(asserted ? verdict.line() : verdict.line().replaceFirst("^PASS ", ""));
         return verdict.passed() ? 0 : 1;
     }

@@ -53,8 +53,8 @@ class AdaptedFailuresIT {
 
         awaitAnswer(cluster.node(C), "status", "dns is not in service on any node");
         cluster.awaitAllJoined();
-        assertThat(cluster.node(C).look().state().placementOf(ok).epoch())
-                .isLessThan(cluster.node(C).look().state().placementOf(dns).epoch());
+        assertThat(cluster.node(C).snapshot().state().placementOf(ok).epoch())
+                .isLessThan(cluster.node(C).snapshot().state().placementOf(dns).epoch());
         awaitInService(cluster, ok, A);
 
         cluster.node(A).kill();
@@ -175,12 +175,12 @@ class AdaptedFailuresIT {
         command.addAll(List.of("--policy", "check-interval=1s", "--extend", ALL));
         command.addAll(List.of(more));
         var said = cluster.node(A).ark(command.toArray(String[]::new));
-        assertThat(cluster.node(A).look().state().resources()).as(said).containsKey(tag);
+        assertThat(cluster.node(A).snapshot().state().resources()).as(said).containsKey(tag);
     }
 
     private static void awaitInService(TestCluster cluster, Tag tag, NodeId owner) {
         eventually().until(() -> {
-            var state = cluster.node(owner).look().state();
+            var state = cluster.node(owner).snapshot().state();
             return owner.equals(state.placementOf(tag).owner())
                     && state.statusOf(tag, owner).state().inService();
         });
@@ -190,7 +190,8 @@ class AdaptedFailuresIT {
         for (var tag : tags) {
             accepted(cluster.node(A), new Command.Remove(tag));
             eventually()
-                    .until(() -> cluster.node(A).look().state().placementOf(tag).phase() == Phase.OUT);
+                    .until(() ->
+                            cluster.node(A).snapshot().state().placementOf(tag).phase() == Phase.OUT);
             accepted(cluster.node(A), new Command.DeleteResource(tag));
         }
     }

@@ -94,13 +94,15 @@ class AdaptersIT {
                 .untilAsserted(
                         () -> { // a node looks for new scripts once a second
                             var said = node.ark(command.toArray(String[]::new));
-                            assertThat(node.look().state().resources()).as(said).containsKey(tag);
+                            assertThat(node.snapshot().state().resources())
+                                    .as(said)
+                                    .containsKey(tag);
                         });
     }
 
     private static void awaitOn(TestCluster cluster, Adapted adapted, NodeId owner) {
         eventually().until(() -> {
-            var state = cluster.node(owner).look().state();
+            var state = cluster.node(owner).snapshot().state();
             return owner.equals(state.placementOf(JOB).owner())
                     && List.of(JOB, WEB, VIP).stream()
                             .allMatch(tag -> state.statusOf(tag, owner).state().inService())
@@ -115,17 +117,17 @@ class AdaptersIT {
 
     private static void isRecovered(TestCluster cluster, Adapted adapted, Tag tag, Damage damage) throws Exception {
         var node = cluster.node(A);
-        var epoch = node.look().state().placementOf(JOB).epoch();
+        var epoch = node.snapshot().state().placementOf(JOB).epoch();
         damage.happens();
         cluster.awaitEvent(node, tag + " is OSF on node-a: ");
         awaitOn(cluster, adapted, A);
-        assertThat(node.look().state().placementOf(JOB).epoch()).isEqualTo(epoch);
+        assertThat(node.snapshot().state().placementOf(JOB).epoch()).isEqualTo(epoch);
     }
 
     private static void delete(TestCluster cluster, Adapted adapted) throws Exception {
         var node = cluster.node(A);
         accepted(node, new Command.Remove(VIP)); // and what needs it
-        eventually().until(() -> node.look().state().placementOf(JOB).phase() == Phase.OUT);
+        eventually().until(() -> node.snapshot().state().placementOf(JOB).phase() == Phase.OUT);
         assertThat(adapted.isNothingOn(node)).isTrue();
         accepted(node, new Command.Undepend(JOB, WEB));
         accepted(node, new Command.Undepend(WEB, VIP));

@@ -113,7 +113,8 @@ class AdministratorsIT {
 
         var node = cluster.node(B);
         eventually()
-                .until(() -> !C.equals(node.look().state().placementOf(LOGIN).owner()));
+                .until(() ->
+                        !C.equals(node.snapshot().state().placementOf(LOGIN).owner()));
         for (var command :
                 List.of("status", "events", "resource list", "resource show vault", "why vault", "kit list")) {
             assertThat(node.ark(command.split(" "))).as(command).doesNotContain(PASSWORD);

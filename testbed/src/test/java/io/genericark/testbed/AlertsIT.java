@@ -127,7 +127,7 @@ class AlertsIT {
         opened.add(cluster);
         cluster.heal();
 
-        var sender = cluster.node(TestCluster.A).look().state().nodes().values().stream()
+        var sender = cluster.node(TestCluster.A).snapshot().state().nodes().values().stream()
                 .min(Comparator.comparingLong(ClusterNode::joinedAtMillis).thenComparing(ClusterNode::id))
                 .map(ClusterNode::id)
                 .orElseThrow();

@@ -24,7 +24,7 @@ final class AnotherService {
     }
 
     static boolean isInService(TestNode by, NodeId owner) throws IOException {
-        var state = by.look().state();
+        var state = by.snapshot().state();
         return owner.equals(state.placementOf(TAG).owner())
                 && state.statusOf(TAG, owner).state().inService();
     }

@@ -23,7 +23,7 @@ class BlockedHeartbeatsIT {
         owner.ark("resource", "set", cluster.tag().value(), "--policy", "switchback=automatic");
         better.kill();
         cluster.awaitInService(B);
-        var epoch = owner.look().state().placementOf(cluster.tag()).epoch();
+        var epoch = owner.snapshot().state().placementOf(cluster.tag()).epoch();
         var actedBefore = cluster.words();
 
         var configuration = better.home().resolve("node.conf");
@@ -32,7 +32,7 @@ class BlockedHeartbeatsIT {
         better.start();
         awaitAnswer(owner, "status", "on node-a, no answer to heartbeats", "no answer from node-b node-c");
 
-        assertThat(owner.look().state().placementOf(cluster.tag()).epoch()).isEqualTo(epoch);
+        assertThat(owner.snapshot().state().placementOf(cluster.tag()).epoch()).isEqualTo(epoch);
         assertThat(cluster.words()).isEqualTo(actedBefore);
         assertThat(cluster.events(owner)).noneMatch(text -> text.contains("node-a joined"));
 

@@ -43,7 +43,7 @@ class ConsensusPortIT {
     @Test
     void aKeyIsReplacedWithoutAMissedRequestAndIsWorthNothingAfterwards(TestCluster cluster) throws Exception {
         var first = cluster.nodes().getFirst();
-        var epoch = first.look().state().placementOf(cluster.tag()).epoch();
+        var epoch = first.snapshot().state().placementOf(cluster.tag()).epoch();
         var actedBefore = cluster.words();
         var former = keysOf(first).getFirst();
         var old = Files.readString(first.keyFile());
@@ -69,7 +69,7 @@ class ConsensusPortIT {
             assertThat(requests.end()).isPositive();
         }
         assertHolderIsAnswered(cluster, next);
-        assertThat(first.look().state().placementOf(cluster.tag()).epoch()).isEqualTo(epoch);
+        assertThat(first.snapshot().state().placementOf(cluster.tag()).epoch()).isEqualTo(epoch);
         assertThat(cluster.words()).isEqualTo(actedBefore);
     }
 
@@ -102,18 +102,18 @@ class ConsensusPortIT {
                 assertRefused(() -> client.remove(log));
             }
         }
-        assertThat(cluster.nodes().getFirst().look().state().resources()).doesNotContainKey(ConsensusClient.TAG);
+        assertThat(cluster.nodes().getFirst().snapshot().state().resources()).doesNotContainKey(ConsensusClient.TAG);
     }
 
     private static void assertHolderIsAnswered(TestCluster cluster, ClusterKey key) throws IOException {
-        var leader = cluster.node(
-                new NodeId(cluster.nodes().getFirst().look().node().consensus().leader()));
+        var leader = cluster.node(new NodeId(
+                cluster.nodes().getFirst().snapshot().node().consensus().leader()));
         try (var client =
                 client(cluster, leader, log(cluster, key), ConsensusClient.holding(key, ClusterKeys.of(key)))) {
             assertThat(client.read().isSuccess()).isTrue();
             assertThat(client.create().isSuccess()).isTrue();
         }
-        assertThat(leader.look().state().resources()).containsKey(ConsensusClient.TAG);
+        assertThat(leader.snapshot().state().resources()).containsKey(ConsensusClient.TAG);
         TestCluster.accepted(leader, new Command.DeleteResource(ConsensusClient.TAG));
     }
 

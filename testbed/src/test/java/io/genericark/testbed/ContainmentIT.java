@@ -55,13 +55,13 @@ class ContainmentIT {
     private static Map<NodeId, NodeReport.Renewals> leases(TestCluster cluster) throws IOException {
         var leases = new TreeMap<NodeId, NodeReport.Renewals>();
         for (var node : cluster.nodes()) {
-            leases.put(node.id(), node.look().node().renewals());
+            leases.put(node.id(), node.snapshot().node().renewals());
         }
         return leases;
     }
 
     private static Map<Tag, Long> epochs(TestCluster cluster, MisbehavingKits kits) throws IOException {
-        var state = cluster.node(TestCluster.C).look().state();
+        var state = cluster.node(TestCluster.C).snapshot().state();
         var epochs = new TreeMap<Tag, Long>();
         kits.tags().forEach(tag -> epochs.put(tag, state.placementOf(tag).epoch()));
         epochs.put(cluster.tag(), state.placementOf(cluster.tag()).epoch());
@@ -69,13 +69,13 @@ class ContainmentIT {
     }
 
     private static void assertRenewedWithoutAGap(TestNode node, NodeReport.Renewals before) throws IOException {
-        var seen = node.look();
-        var after = seen.node().renewals();
+        var reply = node.snapshot();
+        var after = reply.node().renewals();
         assertThat(after.count()).isGreaterThan(before.count());
         assertThat(after.lapses()).as("lapses of %s", node.id()).isEqualTo(before.lapses());
         assertThat(after.longestGapMillis())
                 .as("gap of %s", node.id())
-                .isLessThan(seen.state().timing().leaseMillis());
+                .isLessThan(reply.state().timing().leaseMillis());
         assertThat(node.ark("node", "show", node.id().value()))
                 .contains(after.lapses() == 0 ? ", never too late" : ", too late " + after.lapses() + " times");
     }

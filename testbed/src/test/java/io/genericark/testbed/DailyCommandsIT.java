@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.Timeline;
 import io.genericark.demo.cluster.Waiting;
-import io.genericark.demo.cluster.Way;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class DailyCommandsIT {
         var installation = new Installation(
                 Path.of(Objects.requireNonNull(System.getProperty("ark.root"))),
                 TestNode.distribution().orElseThrow());
-        cluster = DemoCluster.start(List.of(A, B, C), Way.CROSS_REGION, installation, new Timeline(_ -> {}));
+        cluster = DemoCluster.start(List.of(A, B, C), ClientPath.CROSS_REGION, installation, new Timeline(_ -> {}));
         cluster.awaitKits(B);
         cluster.awaitKits(C);
     }
@@ -156,8 +156,8 @@ class DailyCommandsIT {
         // so that the node does not find them first
         ark("resource set vip --policy check-interval=1h", 0);
         await().atMost(Waiting.GENEROUS)
-                .until(() -> cluster.admin().look(A).stream()
-                        .flatMap(seen -> seen.node().resources().values().stream())
+                .until(() -> cluster.admin().snapshot(A).stream()
+                        .flatMap(reply -> reply.node().resources().values().stream())
                         .anyMatch(local -> local.checkedMillisAgo() > 5_000));
         cluster.aws().regions().leadTo(B);
 

@@ -68,8 +68,8 @@ class DamagedStateIT {
         awaitLine(node.log(), segment + ": ", "was cut off by a crash while it was written");
         cluster.awaitAllJoined();
         eventually()
-                .until(() -> node.look().state().index()
-                        >= cluster.node(A).look().state().index());
+                .until(() -> node.snapshot().state().index()
+                        >= cluster.node(A).snapshot().state().index());
         cluster.awaitInService(A);
     }
 

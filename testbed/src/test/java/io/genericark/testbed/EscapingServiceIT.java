@@ -124,13 +124,13 @@ class EscapingServiceIT {
     /** Once it is in service somewhere. */
     private NodeId owner() {
         eventually().until(() -> {
-            var state = cluster.anyNode().look().state();
+            var state = cluster.anyNode().snapshot().state();
             var owner = state.placementOf(UNIT).owner();
             return owner != null && state.statusOf(UNIT, owner).state().inService();
         });
         try {
             return java.util.Objects.requireNonNull(
-                    cluster.anyNode().look().state().placementOf(UNIT).owner());
+                    cluster.anyNode().snapshot().state().placementOf(UNIT).owner());
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

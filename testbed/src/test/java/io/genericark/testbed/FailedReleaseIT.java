@@ -61,7 +61,7 @@ class FailedReleaseIT {
         cluster.start();
         create(BYSTANDER, "plain");
         cluster.restore(BYSTANDER, A);
-        atFirst = cluster.node(B).look().state();
+        atFirst = cluster.node(B).snapshot().state();
     }
 
     @AfterAll
@@ -130,7 +130,7 @@ class FailedReleaseIT {
 
         cluster.awaitInService(BYSTANDER, B);
         awaitAnswer(cluster.node(B), "status", "node-a could not release dns2", "ark node released node-a dns2");
-        var state = cluster.node(B).look().state();
+        var state = cluster.node(B).snapshot().state();
         assertThat(state.nodes().values()).allMatch(n -> n.presence() == MembershipState.JOINED);
         assertThat(state.placementOf(dns).phase()).isEqualTo(Phase.OUT);
         assertThat(here(dns, "node-b")).doesNotExist();
@@ -155,10 +155,10 @@ class FailedReleaseIT {
 
     /** Nothing was decided about it since it was placed, and no node was lost or restarted. */
     private static void assertBystanderRanOn() {
-        eventually().until(() -> cluster.anyNode().look().node().leaseLeftMillis() > 0);
+        eventually().until(() -> cluster.anyNode().snapshot().node().leaseLeftMillis() > 0);
         assertThat(here(BYSTANDER, "node-a")).exists();
         eventually().untilAsserted(() -> {
-            var state = cluster.node(B).look().state();
+            var state = cluster.node(B).snapshot().state();
             assertThat(joined(state)).isEqualTo(joined(atFirst));
             assertThat(state.placementOf(BYSTANDER)).isEqualTo(atFirst.placementOf(BYSTANDER));
         });

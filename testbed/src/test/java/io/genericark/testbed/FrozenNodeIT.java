@@ -27,7 +27,7 @@ class FrozenNodeIT {
     @Tag("long")
     void ofTheNodeAloneItsGuardLetsGoAndItComesBackAsANewIncarnation(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
-        var incarnation = owner.look().node().incarnation();
+        var incarnation = owner.snapshot().node().incarnation();
         var since = System.nanoTime();
         owner.signal(Signal.STOP);
         cluster.awaitInService(B);
@@ -37,7 +37,7 @@ class FrozenNodeIT {
         owner.signal(Signal.CONT);
         awaitLine(owner.log(), "this node was paused for ", "its process was stopped");
         cluster.awaitAllJoined();
-        assertThat(owner.look().node().incarnation()).isGreaterThan(incarnation);
+        assertThat(owner.snapshot().node().incarnation()).isGreaterThan(incarnation);
         cluster.awaitEvent(cluster.node(B), "node-a joined");
         cluster.awaitInService(B);
         assertThat(cluster.words()).containsOnlyOnce("start node-b").doesNotContain("start node-a", "recover node-a");
@@ -51,7 +51,7 @@ class FrozenNodeIT {
     @Test
     void ofEverythingWhatWasFrozenIsLetGoAtTheFirstWake(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
-        var incarnation = owner.look().node().incarnation();
+        var incarnation = owner.snapshot().node().incarnation();
         var frozen = cluster.witnesses().newestAct().orElseThrow().run();
         var since = System.nanoTime();
         var all = everythingOf(owner);
@@ -68,22 +68,22 @@ class FrozenNodeIT {
         var wokenNanos = Boottime.nanos();
         all.reversed().forEach(pid -> Signals.process(pid, Signal.CONT));
         eventually().until(() -> !ProcFiles.isAlive(frozen.pid()));
-        var letGo = awaitLine(
+        var release = awaitLine(
                 owner.guardLog(), "release: the lease ran out and the node did not extend it", "nothing is left");
-        var letGoNanos = bootNanos(Instant.parse(letGo.substring(0, letGo.indexOf(' '))));
+        var releaseNanos = bootNanos(Instant.parse(release.substring(0, release.indexOf(' '))));
         awaitLine(owner.log(), "this node was paused for ", "its process was stopped");
         cluster.awaitAllJoined();
-        assertThat(owner.look().node().incarnation()).isGreaterThan(incarnation);
+        assertThat(owner.snapshot().node().incarnation()).isGreaterThan(incarnation);
         cluster.awaitInService(B);
         assertThat(cluster.words()).containsOnlyOnce("start node-b").doesNotContain("start node-a", "recover node-a");
 
         var after = cluster.witnesses().actsOf(frozen, wokenNanos);
-        assertThat(after).allSatisfy(act -> assertThat(act.bootNanos()).isLessThan(letGoNanos));
+        assertThat(after).allSatisfy(act -> assertThat(act.bootNanos()).isLessThan(releaseNanos));
         assertThat(cluster.witnesses().overlaps())
-                .allSatisfy(overlap -> assertThat(overlap.bootNanos()).isBetween(wokenNanos, letGoNanos));
+                .allSatisfy(overlap -> assertThat(overlap.bootNanos()).isBetween(wokenNanos, releaseNanos));
         System.out.printf(
                 "After SIGCONT to everything the service acted %d times until its guard had let go, %.1f ms later.%n",
-                after.size(), (letGoNanos - wokenNanos) / 1e6);
+                after.size(), (releaseNanos - wokenNanos) / 1e6);
         cluster.witnesses().excuse(frozen);
     }
 

@@ -34,7 +34,7 @@ class InitIT {
             }
             for (var node : nodes) {
                 TestCluster.eventually()
-                        .until(() -> node.look().state().nodes().values().stream()
+                        .until(() -> node.snapshot().state().nodes().values().stream()
                                         .filter(each -> each.presence() == MembershipState.JOINED)
                                         .count()
                                 == nodes.size());

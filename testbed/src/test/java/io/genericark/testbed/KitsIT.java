@@ -93,7 +93,7 @@ class KitsIT {
 
     /** As the cluster's state has it, for the incarnation that runs now. */
     private static Optional<String> hash(TestCluster cluster, NodeId node, String kit) throws IOException {
-        var state = cluster.node(C).look().state();
+        var state = cluster.node(C).snapshot().state();
         var known = state.nodes().get(node);
         var report = known == null ? null : state.kits().reported(node, known.incarnation());
         var found = report == null ? null : report.kits().get(kit);

@@ -35,7 +35,7 @@ class LogsIT {
         assertThat(asked.ark("logs", "-n", "10000").lines()).anyMatch(line -> line.contains("node-b  info"));
 
         cluster.node(B).kill();
-        eventually().until(() -> asked.look().node().quorum() == NodeReport.Quorum.NO);
+        eventually().until(() -> asked.snapshot().node().quorum() == NodeReport.Quorum.NO);
         var bundle = dir.resolve("bundle.zip");
         var said = asked.ark(
                 "support-bundle",

@@ -189,7 +189,7 @@ final class MisbehavingKits implements AutoCloseable {
     /** In service, each on its node, and nothing to say about them. */
     void awaitInService() {
         eventually().untilAsserted(() -> {
-            var state = cluster.node(TestCluster.C).look().state();
+            var state = cluster.node(TestCluster.C).snapshot().state();
             tags.forEach((tag, node) ->
                     assertThat(state.statusOf(tag, node).state()).as("%s", tag).isEqualTo(ResourceState.ISP));
         });
@@ -227,7 +227,7 @@ final class MisbehavingKits implements AutoCloseable {
 
     /** What the state says of each resource, as events say it: later reasons why nothing is known of it make no event. */
     private List<String> notes() throws IOException {
-        var state = cluster.node(TestCluster.C).look().state();
+        var state = cluster.node(TestCluster.C).snapshot().state();
         return tags.entrySet().stream()
                 .map(e -> {
                     var status = state.statusOf(e.getKey(), e.getValue());
@@ -259,14 +259,14 @@ final class MisbehavingKits implements AutoCloseable {
         if (!node.isRunning()) {
             return;
         }
-        var state = node.look().state();
+        var state = node.snapshot().state();
         var there = new ArrayList<>(tags.keySet());
         there.retainAll(state.resources().keySet());
         for (var tag : there) {
             accepted(node, new Command.Remove(tag));
         }
         for (var tag : there) {
-            eventually().until(() -> node.look().state().placementOf(tag).owner() == null);
+            eventually().until(() -> node.snapshot().state().placementOf(tag).owner() == null);
             accepted(node, new Command.DeleteResource(tag));
         }
         for (var file : written.reversed()) {

@@ -12,12 +12,12 @@ import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.route53.RecordChange;
 import io.genericark.awssim.world.route53.RecordSet;
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.HybridNetwork;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.PeeredVpcs;
 import io.genericark.demo.cluster.Timeline;
-import io.genericark.demo.cluster.Way;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +80,7 @@ class NetworkCommandsIT {
     @Test
     void theCommandsThatAWalkPrintsRepairTheNetwork() throws Exception {
         var installation = new Installation(root, TestNode.distribution().orElseThrow());
-        try (var cluster = DemoCluster.start(NODES, Way.ON_PREMISES, installation, new Timeline(_ -> {}))) {
+        try (var cluster = DemoCluster.start(NODES, ClientPath.ON_PREMISES, installation, new Timeline(_ -> {}))) {
             var owner = cluster.awaitService();
             var network = cluster.aws().hybrid();
             network.damage();

@@ -75,13 +75,13 @@ class NginxIT {
     }
 
     private void aKilledMasterIsRecoveredOnItsNode(ScriptCluster cluster) throws Exception {
-        var epoch = cluster.node(A).look().state().placementOf(WEB).epoch();
+        var epoch = cluster.node(A).snapshot().state().placementOf(WEB).epoch();
         var killed = master(A);
         Signals.process(killed, Signal.KILL);
         eventually().until(() -> master(A) != killed);
         cluster.awaitHealthy(WEB, A);
         assertServedBy(A);
-        assertThat(cluster.node(A).look().state().placementOf(WEB).epoch()).isEqualTo(epoch);
+        assertThat(cluster.node(A).snapshot().state().placementOf(WEB).epoch()).isEqualTo(epoch);
     }
 
     private void aSwitchoverMovesIt(ScriptCluster cluster) throws Exception {

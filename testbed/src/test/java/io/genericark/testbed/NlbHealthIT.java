@@ -124,7 +124,7 @@ class NlbHealthIT {
         eventually().until(() -> isOpen(portA));
 
         assertThat(isOpen(portB)).isFalse();
-        assertThat(node.look().state().placementOf(PROBE).owner()).isEqualTo(A);
+        assertThat(node.snapshot().state().placementOf(PROBE).owner()).isEqualTo(A);
     }
 
     /** With all its threads, so that it holds no port any more. */
@@ -138,7 +138,7 @@ class NlbHealthIT {
         if (!node.isRunning()) {
             return; // the test has failed, and the cluster is gone
         }
-        if (node.look().state().resources().containsKey(PROBE)) {
+        if (node.snapshot().state().resources().containsKey(PROBE)) {
             accepted(node, new Command.Remove(PROBE));
             eventually().until(() -> !isOpen(portA) && !isOpen(portB));
             eventually().untilAsserted(() -> accepted(node, new Command.DeleteResource(PROBE)));

@@ -25,7 +25,7 @@ class NodeDeathIT {
     void afterTheNodeAloneItsServiceIsGoneBeforeTheSuccessorStarts(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         owner.kill();
-        awaitLetGoAndSuccessor(cluster, owner);
+        awaitReleaseAndSuccessor(cluster, owner);
         cluster.awaitToldOfDeath(A, B);
         awaitLine(owner.guardLog(), "told the other nodes that this node has ended and holds nothing");
     }
@@ -38,7 +38,7 @@ class NodeDeathIT {
             eventually()
                     .until(() -> !Set.of("", owner.value())
                             .contains(cluster.node(owner)
-                                    .look()
+                                    .snapshot()
                                     .node()
                                     .consensus()
                                     .leader()));
@@ -49,7 +49,7 @@ class NodeDeathIT {
     void afterNodeAndKitHostTheGuardLetsGo(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         owner.killWith(owner.kitHost().orElseThrow());
-        awaitLetGoAndSuccessor(cluster, owner);
+        awaitReleaseAndSuccessor(cluster, owner);
         cluster.awaitToldOfDeath(A, B);
     }
 
@@ -57,12 +57,12 @@ class NodeDeathIT {
     void afterNodeAndGuardTogetherTheKitHostHasEverythingReleased(TestCluster cluster) throws Exception {
         var owner = cluster.node(A);
         owner.killWith(owner.guard().orElseThrow());
-        awaitLetGoAndSuccessor(cluster, owner);
+        awaitReleaseAndSuccessor(cluster, owner);
         cluster.awaitToldOfLoss(A, B);
     }
 
     /** Let-go steps are repeatable: on a machine that is slow to end a process the guard runs them once more. */
-    private static void awaitLetGoAndSuccessor(TestCluster cluster, TestNode former) {
+    private static void awaitReleaseAndSuccessor(TestCluster cluster, TestNode former) {
         cluster.awaitInService(B);
         awaitLine(former.guardLog(), "release: the node process ended or closed the pipe", "nothing is left");
         assertThat(former.marked()).isEmpty();
@@ -105,7 +105,7 @@ class NodeDeathIT {
         kill(old);
         awaitLine(node.log(), "kit-host ended: it was killed by signal 9");
         eventually().until(() -> node.kitHost().filter(pid -> !pid.equals(old)).isPresent());
-        eventually().until(() -> node.look().node().kitHost().startsWith("running"));
+        eventually().until(() -> node.snapshot().node().kitHost().startsWith("running"));
     }
 
     @Test

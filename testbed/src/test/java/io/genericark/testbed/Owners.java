@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
  * alive then, and the other one was seen before and is seen after, so both were alive at that moment.
  */
 final class Owners implements AutoCloseable {
-    private static final long BETWEEN_LOOKS_NANOS = 25_000_000;
+    private static final long BETWEEN_CHECKS_NANOS = 25_000_000;
 
     private final String tag;
     private final Set<Long> older = new HashSet<>(ProcFiles.all()); // only the watcher uses it
@@ -80,7 +80,7 @@ final class Owners implements AutoCloseable {
                     overlaps.add(new Overlap(Boottime.nanos(), Map.copyOf(seen)));
                 }
             }
-            LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
+            LockSupport.parkNanos(BETWEEN_CHECKS_NANOS);
         }
     }
 

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.Timeline;
-import io.genericark.demo.cluster.Way;
 import io.genericark.demo.prompt.DemoPage;
 import io.genericark.shell.ArkMain;
 import java.io.IOException;
@@ -41,7 +41,8 @@ class PageIT {
         Browser.assumeInstalled();
         var installation = new Installation(root, TestNode.distribution().orElseThrow());
         var links = new CopyOnWriteArrayList<URI>();
-        try (var cluster = DemoCluster.start(List.of(A, B, C), Way.CROSS_REGION, installation, new Timeline(_ -> {}));
+        try (var cluster = DemoCluster.start(
+                        List.of(A, B, C), ClientPath.CROSS_REGION, installation, new Timeline(_ -> {}));
                 var _ = DemoPage.serve(cluster, links::add);
                 var browser = new Browser()) {
             cluster.awaitKits(B);

@@ -112,15 +112,17 @@ class PluginsIT {
 
     private static void awaitCheckedBy(TestNode node, String version) {
         eventually()
-                .until(() -> node.look().state().statusOf(SLEEPER, A).toString().contains("checked by " + version));
+                .until(() ->
+                        node.snapshot().state().statusOf(SLEEPER, A).toString().contains("checked by " + version));
     }
 
     private static void takeOut(TestNode node) throws Exception {
         accepted(node, new Command.Remove(SLEEPER));
         eventually()
-                .until(() -> !node.look().state().statusOf(SLEEPER, A).state().inService());
+                .until(() ->
+                        !node.snapshot().state().statusOf(SLEEPER, A).state().inService());
         accepted(node, new Command.DeleteResource(SLEEPER));
-        eventually().until(() -> !node.look().state().resources().containsKey(SLEEPER));
+        eventually().until(() -> !node.snapshot().state().resources().containsKey(SLEEPER));
     }
 
     /** The next test finds the cluster as it was. */
@@ -130,7 +132,7 @@ class PluginsIT {
         if (!node.isRunning()) {
             return; // the test has failed, and the cluster is gone
         }
-        if (node.look().state().resources().containsKey(SLEEPER)) {
+        if (node.snapshot().state().resources().containsKey(SLEEPER)) {
             takeOut(node);
         }
         for (var plugin : node.ark("plugin", "list", "-o", "name").lines().toList()) {

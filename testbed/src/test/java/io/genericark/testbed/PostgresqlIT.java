@@ -125,13 +125,13 @@ class PostgresqlIT {
 
     private static void aKilledServerIsRecoveredOnItsNode(
             ScriptCluster cluster, PostgresServers servers, AcknowledgedInserts inserts) throws Exception {
-        var before = cluster.node(A).look().state().placementOf(PRIMARY);
+        var before = cluster.node(A).snapshot().state().placementOf(PRIMARY);
         var killed = servers.postmaster(A);
         Signals.process(killed, Signal.KILL);
         TestCluster.eventually().until(() -> servers.postmaster(A) != killed);
         inserts.awaitMore();
         awaitAllWell(cluster, servers, A);
-        var after = cluster.node(A).look().state().placementOf(PRIMARY);
+        var after = cluster.node(A).snapshot().state().placementOf(PRIMARY);
         assertThat(after.owner()).isEqualTo(A);
         assertThat(after.epoch()).isEqualTo(before.epoch());
         assertNothingIsLost(servers, inserts, A, "kill -9 of postgres");

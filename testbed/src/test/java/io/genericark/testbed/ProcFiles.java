@@ -1,7 +1,7 @@
 package io.genericark.testbed;
 
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class ProcFiles {
     }
 
     static List<Long> marked(String name, String value) {
-        return MarkedProcesses.carrying(Set.of(new Mark(name, value)));
+        return MarkedProcesses.carrying(Set.of(new ProcessMarker(name, value)));
     }
 
     static String commandLine(long pid) {

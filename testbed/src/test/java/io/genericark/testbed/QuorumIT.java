@@ -34,7 +34,7 @@ class QuorumIT {
                 "releasing all resources: ",
                 "the lease ran out: no majority of the voters acknowledged a heartbeat");
         awaitLine(owner.guardLog(), "release: ", "nothing is left");
-        eventually().until(() -> owner.look().node().quorum() == NodeReport.Quorum.NO);
+        eventually().until(() -> owner.snapshot().node().quorum() == NodeReport.Quorum.NO);
         awaitAnswer(
                 owner,
                 "status",
@@ -92,13 +92,13 @@ class QuorumIT {
         }
         cluster.awaitAllJoined();
         for (var node : cluster.nodes()) {
-            var resources = node.look().state().resources();
+            var resources = node.snapshot().state().resources();
             writers.forEach(writer -> writer.assertKept(resources));
             awaitAnswer(cluster.node(B), "events", node.id() + " joined after a restart");
         }
         cluster.awaitOneOwner();
         awaitAnswer(cluster.node(B), "why " + cluster.tag(), "node-a was restarted");
-        for (var tag : cluster.node(A).look().state().resources().keySet()) {
+        for (var tag : cluster.node(A).snapshot().state().resources().keySet()) {
             if (ConfigurationWriter.wrote(tag)) {
                 accepted(cluster.node(A), new Command.DeleteResource(tag));
             }

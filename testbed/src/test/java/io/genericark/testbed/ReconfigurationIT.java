@@ -69,7 +69,7 @@ class ReconfigurationIT {
                 eventually()
                         .until(() -> (removed.log().text() + removed.ark("status"))
                                 .contains("not part of the cluster any more"));
-                assertThat(cluster.node(E).look().state().voters()).containsExactly(C, D, E);
+                assertThat(cluster.node(E).snapshot().state().voters()).containsExactly(C, D, E);
             } catch (Exception | AssertionError e) {
                 System.err.println(service.answers() + cluster.tails());
                 throw e;
@@ -88,7 +88,7 @@ class ReconfigurationIT {
     private static void replaceTheDead(ScriptCluster cluster) throws IOException {
         cluster.node(B).kill();
         eventually().until(() -> {
-            var dead = cluster.node(C).look().state().nodes().get(B);
+            var dead = cluster.node(C).snapshot().state().nodes().get(B);
             return dead != null && dead.presence() == MembershipState.LOST;
         });
         awaitConfirmed(cluster, C);
@@ -105,7 +105,7 @@ class ReconfigurationIT {
                                 "--timeout",
                                 "4m"))
                 .contains("node-e is a node of the cluster");
-        assertThat(cluster.node(E).look().state().voters()).containsExactly(A, C, D, E);
+        assertThat(cluster.node(E).snapshot().state().voters()).containsExactly(A, C, D, E);
     }
 
     private static void changeAddress(ScriptCluster cluster) throws Exception {
@@ -122,13 +122,13 @@ class ReconfigurationIT {
                                 "consensus=" + cluster.consensus(D)))
                 .contains("node-d is now reached at " + cluster.consensus(D));
         node.start();
-        eventually().until(() -> node.look().node().leaseLeftMillis() > 0);
+        eventually().until(() -> node.snapshot().node().leaseLeftMillis() > 0);
     }
 
     /** The next change is possible. */
     private static void awaitConfirmed(ScriptCluster cluster, NodeId asked) {
         eventually().until(() -> {
-            var state = cluster.node(asked).look().state();
+            var state = cluster.node(asked).snapshot().state();
             return state.votersConfirmed().size() > state.voters().size() / 2;
         });
     }

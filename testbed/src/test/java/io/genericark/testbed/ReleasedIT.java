@@ -63,7 +63,7 @@ class ReleasedIT {
 
         awaitInService("app", "memo", "kept");
         for (var node : nodes) {
-            eventually().untilAsserted(() -> assertIsWhole(node.look().state()));
+            eventually().untilAsserted(() -> assertIsWhole(node.snapshot().state()));
         }
         assertJsonKeepsItsFields();
     }
@@ -82,7 +82,7 @@ class ReleasedIT {
         nodes.getFirst().arkFile(released.resolve("commands.ark"));
 
         awaitInService("app", "memo", "kept", "sign");
-        var state = nodes.getFirst().look().state();
+        var state = nodes.getFirst().snapshot().state();
         assertIsWhole(state);
         assertThat(state.placementOf(new Tag("app")).owner()).isEqualTo(TestCluster.B);
     }
@@ -92,7 +92,7 @@ class ReleasedIT {
             node.start();
         }
         eventually().until(() -> {
-            var members = nodes.getFirst().look().state().nodes().values();
+            var members = nodes.getFirst().snapshot().state().nodes().values();
             return members.size() == nodes.size()
                     && members.stream().allMatch(node -> node.presence() == MembershipState.JOINED);
         });

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.Timeline;
-import io.genericark.demo.scenario.Rehearsal;
 import io.genericark.demo.scenario.Scenario;
+import io.genericark.demo.scenario.ScenarioRun;
 import io.genericark.demo.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,14 +71,14 @@ class ScenariosIT {
     private static List<String> assertPasses(String name, String page) throws IOException {
         var scenario = Scenarios.named(name).orElseThrow();
         assertThat(Files.readString(root().resolve("docs/guides/" + page)))
-                .contains("```\n" + String.join("\n", scenario.way().commands()) + "\n```");
+                .contains("```\n" + String.join("\n", scenario.clientPath().commands()) + "\n```");
         return assertPasses(scenario, NODES);
     }
 
     /** Returns the lines of its timeline. */
     private static List<String> assertPasses(Scenario scenario, List<NodeId> nodes) {
         var told = new CopyOnWriteArrayList<String>();
-        var verdict = new Rehearsal(
+        var verdict = new ScenarioRun(
                         scenario,
                         nodes,
                         new Installation(root(), TestNode.distribution().orElseThrow()),

@@ -137,11 +137,11 @@ final class ScriptCluster implements AutoCloseable {
         }
         for (var node : nodes.values()) {
             eventually().until(() -> {
-                var seen = node.look();
-                return seen.node().leaseLeftMillis() > 0
-                        && seen.node().kitHost().startsWith("running")
+                var reply = node.snapshot();
+                return reply.node().leaseLeftMillis() > 0
+                        && reply.node().kitHost().startsWith("running")
                         && NODES.stream().allMatch(id -> {
-                            var known = seen.state().nodes().get(id);
+                            var known = reply.state().nodes().get(id);
                             return known != null && known.presence() == MembershipState.JOINED;
                         });
             });
@@ -190,7 +190,7 @@ final class ScriptCluster implements AutoCloseable {
     void awaitKit(String kit, List<NodeId> where) {
         for (var id : where) {
             eventually().until(() -> {
-                var reported = anyNode().look().state().kits().onNodes().get(id);
+                var reported = anyNode().snapshot().state().kits().onNodes().get(id);
                 var madeOnDemand = kit.contains(":");
                 return reported != null
                         && (madeOnDemand || reported.report().kits().containsKey(kit));
@@ -227,7 +227,7 @@ final class ScriptCluster implements AutoCloseable {
     }
 
     private static boolean isInService(TestNode by, Tag tag, NodeId owner) throws IOException {
-        var state = by.look().state();
+        var state = by.snapshot().state();
         return owner.equals(state.placementOf(tag).owner())
                 && state.statusOf(tag, owner).state().inService();
     }
@@ -235,7 +235,7 @@ final class ScriptCluster implements AutoCloseable {
     /** In service there, and nothing to say about it. */
     void awaitHealthy(Tag tag, NodeId owner) {
         eventually().until(() -> {
-            var state = anyNode().look().state();
+            var state = anyNode().snapshot().state();
             return owner.equals(state.placementOf(tag).owner())
                     && state.statusOf(tag, owner).state() == ResourceState.ISP;
         });
@@ -251,7 +251,11 @@ final class ScriptCluster implements AutoCloseable {
         }
         try {
             text.append("\n---- events");
-            anyNode().look().state().events().forEach(event -> text.append('\n').append(event.text()));
+            anyNode()
+                    .snapshot()
+                    .state()
+                    .events()
+                    .forEach(event -> text.append('\n').append(event.text()));
         } catch (IOException | java.util.NoSuchElementException nobodyAnswers) {
             text.append(": nobody answers");
         }

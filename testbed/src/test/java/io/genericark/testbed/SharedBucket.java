@@ -60,7 +60,7 @@ final class SharedBucket implements SharedPlace {
     }
 
     @Override
-    public void mend() {
+    public void repair() {
         sim.faults().clear();
     }
 

@@ -17,7 +17,7 @@ final class SharedDirectory implements SharedPlace {
         this.root = root;
         this.nodes = nodes;
         shared = Files.createDirectory(root.resolve("shared"));
-        mend();
+        repair();
     }
 
     private Path mountPoint(NodeId node) {
@@ -40,7 +40,7 @@ final class SharedDirectory implements SharedPlace {
     }
 
     @Override
-    public void mend() throws IOException {
+    public void repair() throws IOException {
         for (var node : nodes) {
             if (!Files.exists(mountPoint(node))) {
                 Files.createSymbolicLink(mountPoint(node), shared);

@@ -16,7 +16,7 @@ interface SharedPlace extends AutoCloseable {
     void cutOff(NodeId node) throws IOException;
 
     /** All nodes reach it again. */
-    void mend() throws IOException;
+    void repair() throws IOException;
 
     @Override
     void close();

@@ -45,14 +45,16 @@ class SilentServiceIT {
             silence(A);
             cluster.awaitInService(WEB, B);
 
-            var epoch = cluster.node(B).look().state().placementOf(WEB).epoch();
+            var epoch = cluster.node(B).snapshot().state().placementOf(WEB).epoch();
             silence(B);
             awaitAnswer(cluster.node(A), "status", "no other node is left to try, so it stays here: no byte in 3 s");
 
             Files.delete(file(B));
             eventually()
-                    .until(() -> cluster.node(A).look().state().statusOf(WEB, B).state() == ResourceState.ISP);
-            assertThat(cluster.node(A).look().state().placementOf(WEB).epoch()).isEqualTo(epoch);
+                    .until(() ->
+                            cluster.node(A).snapshot().state().statusOf(WEB, B).state() == ResourceState.ISP);
+            assertThat(cluster.node(A).snapshot().state().placementOf(WEB).epoch())
+                    .isEqualTo(epoch);
         }
     }
 

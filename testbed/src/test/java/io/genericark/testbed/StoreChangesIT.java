@@ -41,7 +41,7 @@ class StoreChangesIT {
                 awaitAnswer(a, "status", "quorum 3 of 3");
 
                 cluster.add(C);
-                assertThat(a.look().state().store()).isNull();
+                assertThat(a.snapshot().state().store()).isNull();
                 assertThat(cluster.words()).isEmpty();
                 assertThat(cluster.witnesses().newestAct().orElseThrow().run()).isEqualTo(run);
 

@@ -173,7 +173,7 @@ final class TestCluster implements AutoCloseable {
             node.start();
         }
         awaitAllJoined();
-        if (!node(A).look().state().resources().containsKey(tag)) {
+        if (!node(A).snapshot().state().resources().containsKey(tag)) {
             create();
         }
         eventually().until(this::isBroughtToA);
@@ -183,7 +183,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Asks for it as long as it is at rest elsewhere. */
     private boolean isBroughtToA() throws IOException {
-        var placement = node(A).look().state().placementOf(tag);
+        var placement = node(A).snapshot().state().placementOf(tag);
         switch (placement.phase()) {
             case OUT -> node(A).submit(new Command.Restore(tag, A));
             case PLACED -> {
@@ -213,7 +213,7 @@ final class TestCluster implements AutoCloseable {
             node.guardLog().mark();
         }
         service.mark();
-        firstEvent = node(A).look().state().index();
+        firstEvent = node(A).snapshot().state().index();
     }
 
     // ---- orders and looks -----------------------------------------------------------------------------------------
@@ -227,16 +227,16 @@ final class TestCluster implements AutoCloseable {
         for (var node : nodes.values()) {
             eventually()
                     .failFast(() -> nodes.values().forEach(TestNode::assertNotEnded))
-                    .until(() -> isJoined(node.look()));
+                    .until(() -> isJoined(node.snapshot()));
         }
     }
 
-    private boolean isJoined(AdminReply.Seen seen) {
-        return seen.node().leaseLeftMillis() > 0
-                && seen.node().grip().equals("HOLDING")
-                && seen.node().kitHost().startsWith("running")
+    private boolean isJoined(AdminReply.Snapshot reply) {
+        return reply.node().leaseLeftMillis() > 0
+                && reply.node().grip().equals("HOLDING")
+                && reply.node().kitHost().startsWith("running")
                 && nodes.keySet().stream().allMatch(id -> {
-                    var known = seen.state().nodes().get(id);
+                    var known = reply.state().nodes().get(id);
                     return known != null && known.presence() == MembershipState.JOINED;
                 });
     }
@@ -252,7 +252,7 @@ final class TestCluster implements AutoCloseable {
         var since = Boottime.nanos();
         eventually().until(() -> {
             var running = nodes().stream().filter(TestNode::isRunning).toList();
-            var owner = running.getFirst().look().state().placementOf(tag).owner();
+            var owner = running.getFirst().snapshot().state().placementOf(tag).owner();
             return owner != null && isInService(running, owner, since);
         });
     }
@@ -260,7 +260,7 @@ final class TestCluster implements AutoCloseable {
     private boolean isInService(List<TestNode> askedOf, NodeId owner, long sinceBootNanos) throws IOException {
         var epochs = new TreeSet<Long>();
         for (var asked : askedOf) {
-            var state = asked.look().state();
+            var state = asked.snapshot().state();
             var placement = state.placementOf(tag);
             if (!owner.equals(placement.owner())
                     || !state.statusOf(tag, owner).state().inService()) {
@@ -291,7 +291,7 @@ final class TestCluster implements AutoCloseable {
 
     /** What the cluster has said since the test began, as this node knows it. */
     List<String> events(TestNode node) throws IOException {
-        return node.look().state().events().stream()
+        return node.snapshot().state().events().stream()
                 .filter(event -> event.index() > firstEvent)
                 .map(ClusterEvent::text)
                 .toList();

@@ -253,10 +253,10 @@ final class TestNode {
         return guardLog;
     }
 
-    AdminReply.Seen look() throws IOException {
-        var reply = ask(new AdminRequest.Look());
-        if (reply instanceof AdminReply.Seen seen) {
-            return seen;
+    AdminReply.Snapshot snapshot() throws IOException {
+        var reply = ask(new AdminRequest.GetSnapshot());
+        if (reply instanceof AdminReply.Snapshot answer) {
+            return answer;
         }
         throw new IOException(reply.toString());
     }

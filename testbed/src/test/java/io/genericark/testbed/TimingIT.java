@@ -30,7 +30,7 @@ class TimingIT {
             cluster.start();
             var asked = cluster.node(A);
             awaitAnswer(asked, "config timing --advise", "node-c", " ms at ");
-            var before = asked.look().state().timing();
+            var before = asked.snapshot().state().timing();
 
             cluster.node(C).signal(Signal.STOP);
             awaitAnswer(asked, "status", "node-c is lost");
@@ -45,7 +45,7 @@ class TimingIT {
                         .forEach(line ->
                                 asked.ark(line.substring("Next: ark ".length()).split(" ")));
                 assertThat(advice).contains("Nothing needs to be changed.");
-                assertThat(asked.look().state().timing().leaseNanos()).isGreaterThan(before.promiseNanos());
+                assertThat(asked.snapshot().state().timing().leaseNanos()).isGreaterThan(before.promiseNanos());
             });
         }
     }

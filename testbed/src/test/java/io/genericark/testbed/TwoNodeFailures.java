@@ -87,8 +87,8 @@ abstract class TwoNodeFailures {
 
     @BeforeEach
     void heal() throws IOException {
-        network.mend();
-        place.mend();
+        network.repair();
+        place.repair();
         cluster.heal();
         awaitRest();
     }
@@ -196,7 +196,7 @@ abstract class TwoNodeFailures {
         }
         accepted(b(), new Command.SetMode(B, NodeMode.STANDBY));
         accepted(b(), new Command.SetMode(B, NodeMode.ONLINE));
-        place.mend();
+        place.repair();
         awaitRest();
         assertUninterrupted(run);
     }
@@ -211,7 +211,7 @@ abstract class TwoNodeFailures {
         eventually().untilAsserted(() -> assertThat(cluster.words()).containsExactly("letgo node-a"));
         awaitAnswer(a(), "status", "NO QUORUM (1 of 3, needs 2)");
         awaitAnswer(a(), "status", "neither node-b nor the store answers; nothing runs here");
-        place.mend();
+        place.repair();
         cluster.awaitInService(A);
     }
 }

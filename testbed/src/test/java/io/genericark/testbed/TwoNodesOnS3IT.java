@@ -82,7 +82,7 @@ class TwoNodesOnS3IT extends TwoNodeFailures {
         awaitAnswer(b(), "status", "NO QUORUM (1 of 3, needs 2)");
         awaitAnswer(b(), "status", "node-a has its vote and wrote", "ago; node-a goes on");
 
-        network().mend();
+        network().repair();
         cluster().awaitAllJoined();
         awaitRest();
         assertUninterrupted(run);
@@ -104,14 +104,14 @@ class TwoNodesOnS3IT extends TwoNodeFailures {
         awaitAnswer(cluster().node(loser), "status", "NO QUORUM (1 of 3, needs 2)");
         awaitAnswer(cluster().node(loser), "status", winner + " has its vote and wrote", "ago; " + winner + " goes on");
 
-        network().mend();
+        network().repair();
         cluster().awaitAllJoined();
         accepted(a(), new Command.Remove(other));
         eventually().until(() -> b().submit(new Command.DeleteResource(other)) instanceof SubmitResult.Accepted);
     }
 
     private static boolean isAlone(TestNode node, NodeId other) throws IOException {
-        var known = node.look().state().nodes().get(other);
+        var known = node.snapshot().state().nodes().get(other);
         return known != null && !known.presence().mayAct();
     }
 
@@ -153,7 +153,7 @@ class TwoNodesOnS3IT extends TwoNodeFailures {
         awaitAnswer(b(), "status", "node-a has its vote; without a write from node-a, node-b may take it in");
         cluster().awaitEvent(b(), "node-a is lost: suspected by node-b, with the vote of the store");
         eventually()
-                .untilAsserted(() -> assertThat(b().look().state().nodes())
+                .untilAsserted(() -> assertThat(b().snapshot().state().nodes())
                         .hasEntrySatisfying(B, node -> assertThat(node.mode()).isEqualTo(NodeMode.MAINTENANCE)));
         accepted(b(), new Command.SetMode(B, NodeMode.ONLINE));
         cluster().awaitInService(B);

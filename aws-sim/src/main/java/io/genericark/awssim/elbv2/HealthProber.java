@@ -15,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
  * runs on virtual threads until closed.
  */
 final class HealthProber implements AutoCloseable {
-    private static final long LOOK_MILLIS = 50;
+    private static final long CHECK_MILLIS = 50;
 
     private final AwsWorld world;
     private final Optional<InetAddress> probesTo;
@@ -45,7 +45,7 @@ final class HealthProber implements AutoCloseable {
                     world.change(region, r -> r.targets().due())
                             .forEach(due -> threads.execute(() -> probe(region, due)));
                 }
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(CHECK_MILLIS);
             }
         } catch (RejectedExecutionException e) {
             return; // closed in this moment

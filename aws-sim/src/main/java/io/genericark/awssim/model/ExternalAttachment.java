@@ -17,7 +17,7 @@ public record ExternalAttachment(
         Link link,
         List<Cidr> networks,
         Instant created,
-        Course course,
+        TimedState course,
         Tags tags)
         implements TransitAttachment {
 

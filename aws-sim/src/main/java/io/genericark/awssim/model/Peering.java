@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Two transit gateways attached to each other, possibly in different regions and accounts: one state, two ends. */
-public record Peering(TransitAttachmentId id, End requester, End accepter, Instant created, Course course) {
+public record Peering(TransitAttachmentId id, End requester, End accepter, Instant created, TimedState course) {
 
     /** One transit gateway of a peering, and the tags that its owner gave to the attachment. */
     public record End(String region, String account, TransitGatewayId gateway, Tags tags) {
@@ -34,7 +34,7 @@ public record Peering(TransitAttachmentId id, End requester, End accepter, Insta
                 .filter(side -> asked || side.own().equals(requester));
     }
 
-    public Peering withCourse(Course changed) {
+    public Peering withCourse(TimedState changed) {
         return new Peering(id, requester, accepter, created, changed);
     }
 

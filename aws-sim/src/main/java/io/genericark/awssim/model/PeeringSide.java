@@ -33,7 +33,7 @@ public record PeeringSide(Peering peering, End own, End other) implements Transi
     }
 
     @Override
-    public Course course() {
+    public TimedState course() {
         return peering.course();
     }
 

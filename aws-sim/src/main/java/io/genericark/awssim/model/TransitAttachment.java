@@ -19,5 +19,5 @@ public sealed interface TransitAttachment extends Resource permits VpcAttachment
 
     Instant created();
 
-    Course course();
+    TimedState course();
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** A transit gateway: a router of one region, to which VPCs and other transit gateways are attached. */
 public record TransitGateway(
-        TransitGatewayId id, String text, TransitOptions options, Instant created, Course course, Tags tags)
+        TransitGatewayId id, String text, TransitOptions options, Instant created, TimedState course, Tags tags)
         implements Resource {
 
     /** The table that new attachments are associated with, if any. */
@@ -32,7 +32,7 @@ public record TransitGateway(
         return new TransitGateway(id, text, changed, created, course, tags);
     }
 
-    public TransitGateway withCourse(Course changed) {
+    public TransitGateway withCourse(TimedState changed) {
         return new TransitGateway(id, text, options, created, changed, tags);
     }
 

@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attachment its target; null drops the packets
  */
-public record TransitReference(PrefixListId list, @Nullable TransitAttachmentId attachment, Course course) {}
+public record TransitReference(PrefixListId list, @Nullable TransitAttachmentId attachment, TimedState course) {}

@@ -22,9 +22,9 @@ public record TransitTable(
         TransitTableId id,
         TransitGatewayId gateway,
         Instant created,
-        Course course,
-        Map<TransitAttachmentId, Course> associations,
-        Map<TransitAttachmentId, Course> propagations,
+        TimedState course,
+        Map<TransitAttachmentId, TimedState> associations,
+        Map<TransitAttachmentId, TimedState> propagations,
         Map<Cidr, TransitRoute> routes,
         Map<PrefixListId, TransitReference> references,
         Tags tags)
@@ -60,7 +60,7 @@ public record TransitTable(
         return new TransitTable(id, gateway, created, course, associations, propagations, routes, changed, tags);
     }
 
-    public TransitTable withAssociation(TransitAttachmentId attachment, Course changed) {
+    public TransitTable withAssociation(TransitAttachmentId attachment, TimedState changed) {
         return new TransitTable(
                 id,
                 gateway,
@@ -73,7 +73,7 @@ public record TransitTable(
                 tags);
     }
 
-    public TransitTable withPropagation(TransitAttachmentId attachment, Course changed) {
+    public TransitTable withPropagation(TransitAttachmentId attachment, TimedState changed) {
         return new TransitTable(
                 id,
                 gateway,
@@ -86,7 +86,7 @@ public record TransitTable(
                 tags);
     }
 
-    public TransitTable withCourse(Course changed) {
+    public TransitTable withCourse(TimedState changed) {
         return new TransitTable(id, gateway, created, changed, associations, propagations, routes, references, tags);
     }
 
@@ -95,9 +95,9 @@ public record TransitTable(
         return new TransitTable(id, gateway, created, course, associations, propagations, routes, references, changed);
     }
 
-    private static Map<TransitAttachmentId, Course> with(
-            Map<TransitAttachmentId, Course> all, TransitAttachmentId attachment, Course course) {
-        Map<TransitAttachmentId, Course> changed = new LinkedHashMap<>(all);
+    private static Map<TransitAttachmentId, TimedState> with(
+            Map<TransitAttachmentId, TimedState> all, TransitAttachmentId attachment, TimedState course) {
+        Map<TransitAttachmentId, TimedState> changed = new LinkedHashMap<>(all);
         changed.put(attachment, course);
         return changed;
     }

@@ -19,7 +19,7 @@ public record VpcAttachment(
         List<SubnetId> subnets,
         TransitOptions options,
         Instant created,
-        Course course,
+        TimedState course,
         Tags tags)
         implements TransitAttachment {
 
@@ -45,7 +45,7 @@ public record VpcAttachment(
         return new VpcAttachment(id, gateway, vpc, subnets, changed, created, course, tags);
     }
 
-    public VpcAttachment withCourse(Course changed) {
+    public VpcAttachment withCourse(TimedState changed) {
         return new VpcAttachment(id, gateway, vpc, subnets, options, created, changed, tags);
     }
 

@@ -32,7 +32,7 @@ public final class AwsWorld {
     private final IdSource ids;
     private final Accounts accounts = new Accounts();
     private final Buckets buckets;
-    private final Map<String, Past> past = new HashMap<>();
+    private final Map<String, RegionHistory> past = new HashMap<>();
     private Dns dns;
     private Backbone backbone = new Backbone(Duration.ZERO);
     private Outages outages = Outages.NONE;
@@ -128,7 +128,7 @@ public final class AwsWorld {
         lock.lock();
         try {
             Backbone joining = backbone.copy();
-            Region draft = existing(region).copy(joining, this::look);
+            Region draft = existing(region).copy(joining, this::lookUp);
             T result = operation.apply(draft);
             remember(region);
             regions.put(region, draft);
@@ -144,7 +144,7 @@ public final class AwsWorld {
         lock.lock();
         try {
             existing(region);
-            return query.apply(look(region).orElseThrow());
+            return query.apply(lookUp(region).orElseThrow());
         } finally {
             lock.unlock();
         }
@@ -201,7 +201,7 @@ public final class AwsWorld {
 
         @Override
         public Region now(String region) {
-            return looked.computeIfAbsent(region, name -> look(name).orElseThrow());
+            return looked.computeIfAbsent(region, name -> lookUp(name).orElseThrow());
         }
 
         @Override
@@ -220,8 +220,8 @@ public final class AwsWorld {
     }
 
     /** A copy of the region as it is. */
-    private Optional<Region> look(String region) {
-        return Optional.ofNullable(regions.get(region)).map(it -> it.copy(backbone.copy(), this::look));
+    private Optional<Region> lookUp(String region) {
+        return Optional.ofNullable(regions.get(region)).map(it -> it.copy(backbone.copy(), this::lookUp));
     }
 
     /** Keeps the previous state that the region's routers may still use for a while. */
@@ -232,8 +232,8 @@ public final class AwsWorld {
             return;
         }
         Instant now = clock.instant();
-        Region before = look(region).orElseThrow();
-        past.computeIfAbsent(region, name -> new Past()).remember(before, now, now.minus(lag));
+        Region before = lookUp(region).orElseThrow();
+        past.computeIfAbsent(region, name -> new RegionHistory()).remember(before, now, now.minus(lag));
     }
 
     public Optional<String> regionOf(InstanceId instance) {

@@ -97,7 +97,7 @@ final class PacketWalk {
         }
         Route route = match.get();
         Route.State state = region.stateOf(table, route);
-        Lookup lookup = look(new Lookup(
+        Lookup lookup = lookUp(new Lookup(
                 regionName, table.id(), route.destination(), route.target().toString(), state));
         if (state == Route.State.BLACKHOLE) {
             return blackhole(lookup);
@@ -204,7 +204,7 @@ final class PacketWalk {
         Region region = plane.now(regionName);
         TransitAttachmentId next = route.attachment();
         Route.State state = region.transit().stateOf(table, route);
-        Lookup lookup = look(new Lookup(
+        Lookup lookup = lookUp(new Lookup(
                 regionName, table.id(), route.destination(), next == null ? "blackhole" : next.value(), state));
         if (state == Route.State.BLACKHOLE || next == null) {
             return blackhole(lookup);
@@ -247,7 +247,7 @@ final class PacketWalk {
                 .findFirst();
     }
 
-    private Lookup look(Lookup lookup) {
+    private Lookup lookUp(Lookup lookup) {
         passed.add(lookup);
         return lookup;
     }

@@ -2,7 +2,6 @@ package io.genericark.awssim.world;
 
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.Cidr;
-import io.genericark.awssim.model.Course;
 import io.genericark.awssim.model.PeeringSide;
 import io.genericark.awssim.model.ResourceId;
 import io.genericark.awssim.model.ResourceId.PrefixListId;
@@ -11,6 +10,7 @@ import io.genericark.awssim.model.ResourceId.TransitGatewayId;
 import io.genericark.awssim.model.ResourceId.TransitTableId;
 import io.genericark.awssim.model.ResourceId.VpcId;
 import io.genericark.awssim.model.Route;
+import io.genericark.awssim.model.TimedState;
 import io.genericark.awssim.model.TransitAttachment;
 import io.genericark.awssim.model.TransitGateway;
 import io.genericark.awssim.model.TransitOptions;
@@ -40,7 +40,7 @@ public final class Transit {
         this.now = region.clock().instant();
     }
 
-    public TransitState state(Course course) {
+    public TransitState state(TimedState course) {
         return course.at(now);
     }
 
@@ -145,7 +145,7 @@ public final class Transit {
 
     /** An association or propagation exists only as long as its attachment does. */
     private Map<TransitAttachmentId, TransitState> standing(
-            TransitTable table, Map<TransitAttachmentId, Course> ties, TransitState beforehand) {
+            TransitTable table, Map<TransitAttachmentId, TimedState> ties, TransitState beforehand) {
         Map<TransitAttachmentId, TransitState> standing =
                 new TreeMap<>(Comparator.comparing(TransitAttachmentId::value));
         ties.forEach((id, course) -> find(table.gateway(), id)
@@ -203,15 +203,15 @@ public final class Transit {
     }
 
     /** Throws AWS's error unless the state is {@code available} or being modified. */
-    public void require(ResourceId id, Course course, Collection<TransitState> allowed) {
+    public void require(ResourceId id, TimedState course, Collection<TransitState> allowed) {
         if (!allowed.contains(state(course))) {
             throw AwsError.badRequest("IncorrectState", id + " is in invalid state");
         }
     }
 
     /** A state change that starts now and takes as long as states last in this world. */
-    public Course course(TransitState first, TransitState then) {
-        return Course.of(first, then, now, region.backbone().settling());
+    public TimedState course(TransitState first, TransitState then) {
+        return TimedState.of(first, then, now, region.backbone().settling());
     }
 
     public Instant now() {

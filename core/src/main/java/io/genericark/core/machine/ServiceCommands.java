@@ -46,7 +46,7 @@ final class ServiceCommands {
         tx.asked.addAll(hierarchy.members());
         FailoverLimits.requested(tx, hierarchy);
         var undecided = placement.phase() == Phase.OUT ? placement.preferring(null, placement.cause()) : placement;
-        var fresh = askedAnew(undecided, Message.of("restore of {} requested", c.tag()));
+        var fresh = askedAgain(undecided, Message.of("restore of {} requested", c.tag()));
         if (c.on() == null) {
             tx.placement(hierarchy, fresh);
             tx.info(c.tag(), "restore of {} requested", c.tag());
@@ -128,12 +128,12 @@ final class ServiceCommands {
         ResourceCommands.known(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         tx.asked.addAll(hierarchy.members());
-        tx.placement(hierarchy, p -> askedAnew(p, Message.of("failures were cleared")));
+        tx.placement(hierarchy, p -> askedAgain(p, Message.of("failures were cleared")));
         ReleaseConfirmations.asked(tx, hierarchy);
         tx.info(c.tag(), "failures of {} forgotten", c.tag());
     }
 
-    private static Placement askedAnew(Placement placement, Message why) {
+    private static Placement askedAgain(Placement placement, Message why) {
         var fresh = placement.forgetting();
         var undecided =
                 (placement.phase() == Phase.OUT || placement.phase() == Phase.RELEASING) && placement.next() == null;
@@ -141,14 +141,14 @@ final class ServiceCommands {
     }
 
     private static void requireCandidate(
-            ClusterTransaction tx, Hierarchy hierarchy, NodeId node, KitOverride overlook) {
+            ClusterTransaction tx, Hierarchy hierarchy, NodeId node, KitOverride kitOverride) {
         Membership.known(tx, node);
         var inability = Candidates.inability(tx.state(), hierarchy, node);
         if (inability != null) {
             throw RejectedException.because("{} cannot take it: {}", node, inability);
         }
         var kits = KitCompatibility.of(tx.state(), hierarchy, node);
-        if (kits.fit() != KitCompatibility.Fit.FITS && overlook != KitOverride.KITS) {
+        if (kits.fit() != KitCompatibility.Fit.FITS && kitOverride != KitOverride.KITS) {
             throw RejectedException.because(
                     "{} should not take it: {}. Next: {}; to override, use --force",
                     node,

@@ -31,7 +31,7 @@ final class Adoption {
 
     static void begin(NodeStep step, long index) {
         step.activity = Activity.UNPROTECTED;
-        step.unprotected = new Unprotected(index, step.now);
+        step.unprotected = new UnprotectedState(index, step.now);
         step.note(Severity.INFO, "{} is starting, and takes over the services that were left running", step.self);
         step.emit(new Effect.LeaveRunning(index));
     }
@@ -65,10 +65,11 @@ final class Adoption {
                 step.ask(new Command.Adopt(step.self, step.incarnation));
             }
         } else if (step.cluster.isFormed() && step.cluster.index() >= step.unprotected.fromIndex()) {
-            step.letGo(Severity.WARNING, "the cluster does not keep the services of " + step.self + " for it any more");
+            step.releaseAll(
+                    Severity.WARNING, "the cluster does not keep the services of " + step.self + " for it any more");
         } else if (step.now - step.unprotected.sinceNanos() >= PATIENCE_NANOS
                 && FailureDetector.isAnsweredByMajority(step)) {
-            step.letGo(Severity.WARNING, "the log does not show what " + step.self + " left running");
+            step.releaseAll(Severity.WARNING, "the log does not show what " + step.self + " left running");
         }
     }
 

@@ -27,12 +27,12 @@ public sealed interface Effect {
     record ExtendLease(long untilNanos) implements Effect {}
 
     /**
-     * End the kit-host and everything that the resources left; answer with {@link NodeEvent.LetGoFinished}.
+     * End the kit-host and everything that the resources left; answer with {@link NodeEvent.ReleaseFinished}.
      *
      * @param number grows with every release; repeated with the same number until an answer arrives. A release that is
      *     already finished is only answered again, not repeated, because something may have been started since.
      */
-    record LetGo(long number, String why) implements Effect {}
+    record Release(long number, String why) implements Effect {}
 
     /**
      * The guard lets everything run without a lease, also after the end of this process, until it gets another lease or has to release.

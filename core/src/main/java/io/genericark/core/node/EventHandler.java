@@ -25,7 +25,7 @@ final class EventHandler {
             case NodeEvent.RepairRequested e -> ResourceReconciler.requestRepair(step, e.tag());
             case NodeEvent.KitHostDied e -> ActionOutcomes.kitHostDied(step, e.reason());
             case NodeEvent.ForceRemoveFinished e -> ResourceRemoval.forced(step, e);
-            case NodeEvent.LetGoFinished e -> letGoFinished(step, e);
+            case NodeEvent.ReleaseFinished e -> releaseFinished(step, e);
             case NodeEvent.GuardDied e -> guardDied(step, e.reason());
             case NodeEvent.IncarnationTaken e -> incarnationTaken(step, e.incarnation());
             case NodeEvent.ClockJumped e -> clockJumped(step, e.jumpNanos());
@@ -97,8 +97,8 @@ final class EventHandler {
     }
 
     /** The answer to an earlier release proves nothing: the guard is still working on a later one. */
-    private static void letGoFinished(NodeStep step, NodeEvent.LetGoFinished e) {
-        var earlier = e.number() != step.letGoNumber && step.keeps(Safeguard.LET_GO_IS_NUMBERED);
+    private static void releaseFinished(NodeStep step, NodeEvent.ReleaseFinished e) {
+        var earlier = e.number() != step.releaseNumber && step.keeps(Safeguard.RELEASE_IS_NUMBERED);
         if (step.activity != Activity.LETTING_GO || earlier) {
             return;
         }
@@ -126,7 +126,7 @@ final class EventHandler {
     }
 
     private static void clockJumped(NodeStep step, long jumpNanos) {
-        if (step.keeps(Safeguard.LET_GO_AT_CLOCK_JUMP)) {
+        if (step.keeps(Safeguard.RELEASE_AT_CLOCK_JUMP)) {
             loseAtOnce(step, "the machine was paused for about " + jumpNanos / 1_000_000 + " ms");
         }
     }
@@ -146,14 +146,14 @@ final class EventHandler {
         withoutLease(step);
         StoreAnswers.paused(step);
         if (step.activity == Activity.HOLDING) {
-            step.letGo(Severity.WARNING, why);
+            step.releaseAll(Severity.WARNING, why);
         }
     }
 
     /** Only the answer of the next guard shows that the lease is enforced again. */
     private static void guardDied(NodeStep step, String reason) {
         withoutLease(step);
-        step.letGo(Severity.WARNING, "the guard stopped this node's resources, or ended: " + reason);
+        step.releaseAll(Severity.WARNING, "the guard stopped this node's resources, or ended: " + reason);
     }
 
     private static void withoutLease(NodeStep step) {

@@ -55,17 +55,17 @@ public sealed interface NodeEvent {
     record KitHostDied(String reason) implements NodeEvent {}
 
     /**
-     * The answer to the {@link Effect.LetGo} with this number. All earlier ones are finished as well.
+     * The answer to the {@link Effect.Release} with this number. All earlier ones are finished as well.
      *
      * @param left what could not be released, with the reason; empty when nothing is left, and when it is unknown what is
      *     left
      */
-    record LetGoFinished(long number, ActionResult result, SortedMap<Tag, String> left) implements NodeEvent {
-        public LetGoFinished {
+    record ReleaseFinished(long number, ActionResult result, SortedMap<Tag, String> left) implements NodeEvent {
+        public ReleaseFinished {
             left = Collections.unmodifiableSortedMap(new TreeMap<>(left));
         }
 
-        public LetGoFinished(long number, ActionResult result) {
+        public ReleaseFinished(long number, ActionResult result) {
             this(number, result, new TreeMap<>());
         }
     }

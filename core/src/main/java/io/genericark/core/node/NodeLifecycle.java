@@ -20,8 +20,8 @@ final class NodeLifecycle {
         if (step.activity != Activity.HOLDING) {
             return;
         }
-        if (!step.lease.runs(step.now) && step.keeps(Safeguard.LET_GO_AT_LEASE_END)) {
-            step.letGo(
+        if (!step.lease.runs(step.now) && step.keeps(Safeguard.RELEASE_AT_LEASE_END)) {
+            step.releaseAll(
                     Severity.WARNING, "the lease ran out: no majority of the voters acknowledged a heartbeat in time");
         } else if (!step.isCurrent()) {
             notCurrent(step);
@@ -31,9 +31,9 @@ final class NodeLifecycle {
     private static void notCurrent(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         if (node != null && node.presence() == MembershipState.LEFT) {
-            step.letGo(Severity.INFO, step.self + " left the cluster cleanly");
+            step.releaseAll(Severity.INFO, step.self + " left the cluster cleanly");
         } else {
-            step.letGo(Severity.WARNING, "the cluster has declared this incarnation of " + step.self + " lost");
+            step.releaseAll(Severity.WARNING, "the cluster has declared this incarnation of " + step.self + " lost");
         }
     }
 
@@ -42,14 +42,14 @@ final class NodeLifecycle {
         UnprotectedStop.pass(step);
         Adoption.pass(step);
         forgetConfirmed(step);
-        repeatLetGo(step);
+        repeatRelease(step);
         membership(step);
     }
 
-    private static void repeatLetGo(NodeStep step) {
-        if (step.activity == Activity.LETTING_GO && step.isLetGoOverdue()) {
+    private static void repeatRelease(NodeStep step) {
+        if (step.activity == Activity.LETTING_GO && step.isReleaseOverdue()) {
             step.note(Severity.WARNING, "still releasing all resources: {}", step.activityReason);
-            step.askToLetGo();
+            step.askToRelease();
         }
     }
 
@@ -70,7 +70,7 @@ final class NodeLifecycle {
     /** A node that could not release something joins as well: its vote counts, and the others learn what may still run here. */
     private static void membership(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
-        if (step.activity == Activity.LETTING_GO && step.left.isEmpty() && step.keeps(Safeguard.JOIN_AFTER_LET_GO)) {
+        if (step.activity == Activity.LETTING_GO && step.left.isEmpty() && step.keeps(Safeguard.JOIN_AFTER_RELEASE)) {
             return;
         }
         if (step.activity == Activity.UNPROTECTED && step.wish == NodeView.Wish.RUN && !Adoption.isPending(step)) {
@@ -181,7 +181,7 @@ final class NodeLifecycle {
     private static void takeHold(NodeStep step) {
         var ready = step.activity == Activity.EMPTY_HANDED
                 || Adoption.isReady(step)
-                || (step.activity == Activity.LETTING_GO && !step.keeps(Safeguard.ACT_AFTER_LET_GO));
+                || (step.activity == Activity.LETTING_GO && !step.keeps(Safeguard.ACT_AFTER_RELEASE));
         var node = step.cluster.nodes().get(step.self);
         if (ready && step.isCurrent() && step.lease.runs(step.now) && isKnownWhatIsLeft(step, node)) {
             step.activity = Activity.HOLDING;

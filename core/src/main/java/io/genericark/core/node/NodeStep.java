@@ -33,8 +33,8 @@ final class NodeStep {
     ClusterState cluster;
     Activity activity;
     String activityReason;
-    long letGoNumber;
-    private long letGoNanos;
+    long releaseNumber;
+    private long releaseNanos;
     OptionalLong aloneSinceNanos;
     SortedMap<Tag, String> left;
     Lease lease;
@@ -52,7 +52,7 @@ final class NodeStep {
     final SortedMap<ReleaseProgress.Awaited, Long> releases;
     final SortedMap<Countdown, Long> countdowns;
     final SortedMap<String, Long> asked;
-    Unprotected unprotected;
+    UnprotectedState unprotected;
     NodeView.Wish wish;
     private final List<Effect> effects = new ArrayList<>();
 
@@ -69,8 +69,8 @@ final class NodeStep {
         cluster = view.cluster();
         activity = view.activity();
         activityReason = view.activityReason();
-        letGoNumber = view.letGoNumber();
-        letGoNanos = view.letGoNanos();
+        releaseNumber = view.releaseNumber();
+        releaseNanos = view.releaseNanos();
         aloneSinceNanos = view.aloneSinceNanos();
         left = view.left();
         lease = view.lease();
@@ -97,8 +97,8 @@ final class NodeStep {
                 cluster,
                 activity,
                 activityReason,
-                letGoNumber,
-                letGoNanos,
+                releaseNumber,
+                releaseNanos,
                 aloneSinceNanos,
                 left,
                 lease,
@@ -179,27 +179,27 @@ final class NodeStep {
     }
 
     /** Whether the guard has had the time for a release since it was last asked for one. */
-    boolean isLetGoOverdue() {
-        return now - letGoNanos >= timing.leaseNanos() + timing.fenceNanos();
+    boolean isReleaseOverdue() {
+        return now - releaseNanos >= timing.leaseNanos() + timing.fenceNanos();
     }
 
     long retryNanos() {
         return 2 * timing.heartbeatNanos();
     }
 
-    /** Releases all resources. The node has no right to act until {@link NodeEvent.LetGoFinished}. */
-    void letGo(Severity severity, String why) {
+    /** Releases all resources. The node has no right to act until {@link NodeEvent.ReleaseFinished}. */
+    void releaseAll(Severity severity, String why) {
         activity = Activity.LETTING_GO;
         activityReason = why;
-        letGoNumber++;
+        releaseNumber++;
         left = Collections.emptySortedMap();
-        unprotected = Unprotected.NOTHING;
+        unprotected = UnprotectedState.NOTHING;
         note(severity, "releasing all resources: {}", why);
-        askToLetGo();
+        askToRelease();
     }
 
-    void askToLetGo() {
-        letGoNanos = now;
-        emit(new Effect.LetGo(letGoNumber, activityReason));
+    void askToRelease() {
+        releaseNanos = now;
+        emit(new Effect.Release(releaseNumber, activityReason));
     }
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timing used only until the cluster's own timing is known
  * @param cluster the newest state that this node has applied
- * @param letGoNumber the number of the latest {@link Effect.LetGo}
- * @param letGoNanos when that was last requested
+ * @param releaseNumber the number of the latest {@link Effect.Release}
+ * @param releaseNanos when that was last requested
  * @param aloneSinceNanos for how long a node that should stop has had neither resources nor a lease
  * @param left what that release could not release, with the reason; empty when nothing is left, and while that is unknown
  * @param restoredWith the parameters that each resource was last restored with
@@ -45,8 +45,8 @@ public record NodeView(
         ClusterState cluster,
         Activity activity,
         String activityReason,
-        long letGoNumber,
-        long letGoNanos,
+        long releaseNumber,
+        long releaseNanos,
         OptionalLong aloneSinceNanos,
         SortedMap<Tag, String> left,
         Lease lease,
@@ -61,7 +61,7 @@ public record NodeView(
         SortedMap<ReleaseProgress.Awaited, Long> releases,
         SortedMap<Countdown, Long> countdowns,
         SortedMap<String, Long> asked,
-        Unprotected unprotected,
+        UnprotectedState unprotected,
         Wish wish,
         QuorumLoss quorumLoss,
         Set<Safeguard> safeguards) {
@@ -87,7 +87,7 @@ public record NodeView(
     public static StepResult started(
             NodeId self, long incarnation, Timing timing, QuorumLoss quorumLoss, Set<Safeguard> safeguards, long now) {
         var turn = new NodeStep(first(self, incarnation, timing, quorumLoss, safeguards, now), now);
-        turn.letGo(Severity.INFO, "" + self + " is starting, and nothing of an earlier run may be left");
+        turn.releaseAll(Severity.INFO, "" + self + " is starting, and nothing of an earlier run may be left");
         return turn.end(now);
     }
 
@@ -134,7 +134,7 @@ public record NodeView(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
-                Unprotected.NOTHING,
+                UnprotectedState.NOTHING,
                 Wish.RUN,
                 quorumLoss,
                 safeguards);

@@ -44,7 +44,7 @@ final class ResourceReconciler {
             } else if (UnprotectedServices.isOn(placement, step.self)) {
                 Adoption.takeOver(step, hierarchy, placement);
             } else if (hierarchy.members().stream().anyMatch(t -> !step.local(t).isOut())) {
-                step.letGo(Severity.WARNING, step.self + " does not own " + hierarchy.name() + " any more");
+                step.releaseAll(Severity.WARNING, step.self + " does not own " + hierarchy.name() + " any more");
                 return;
             }
         }

@@ -35,7 +35,8 @@ final class ResourceRemoval {
                 if (placement.release().confirmed().contains(resource.tag())) {
                     step.emit(new Effect.ForgetRelease(resource.tag()));
                     step.locals.put(resource.tag(), local.with(new LocalState.Forced(blocked.reason())));
-                } else if (parentsOut && (step.now >= blocked.nextRemoveNanos() || isAskedAnew(step, resource.tag()))) {
+                } else if (parentsOut
+                        && (step.now >= blocked.nextRemoveNanos() || isAskedAgain(step, resource.tag()))) {
                     ResourceReconciler.start(step, resource, Action.REMOVE, placement);
                 }
             }
@@ -72,7 +73,7 @@ final class ResourceRemoval {
     }
 
     /** True in the step in which this node applies a new request of an operator. */
-    private static boolean isAskedAnew(NodeStep step, Tag tag) {
+    private static boolean isAskedAgain(NodeStep step, Tag tag) {
         var before = step.before.cluster();
         return before.resources().containsKey(tag)
                 && step.cluster.placementOf(tag).release().asked()
@@ -129,7 +130,7 @@ final class ResourceRemoval {
 
     static void forced(NodeStep step, NodeEvent.ForceRemoveFinished e) {
         if (step.activity == Activity.LETTING_GO) {
-            step.askToLetGo(); // its release steps may have kept the release from succeeding
+            step.askToRelease(); // its release steps may have kept the release from succeeding
             return;
         }
         var local = step.local(e.tag());

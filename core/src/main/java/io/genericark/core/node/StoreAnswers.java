@@ -65,7 +65,7 @@ final class StoreAnswers {
         if (seen != null && writes <= seen.writes()) {
             return;
         }
-        step.store = step.store.with(new StoreState.Seen(vote, writes, step.now));
+        step.store = step.store.with(new StoreState.Observation(vote, writes, step.now));
         if (vote.of() != null && !step.self.equals(vote.of())) {
             taken(step);
         }

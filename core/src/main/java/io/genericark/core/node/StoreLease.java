@@ -127,7 +127,7 @@ final class StoreLease {
 
     // ---- the object -----------------------------------------------------------------------------------------------
 
-    private static void write(NodeStep step, ClusterStore store, StoreState.Seen seen) {
+    private static void write(NodeStep step, ClusterStore store, StoreState.Observation seen) {
         var vote = seen.vote();
         var mine = step.store.isHeldBy(step.self);
         var givesBack = isGivenBack(store, vote)
@@ -156,7 +156,7 @@ final class StoreLease {
     }
 
     /** Repeated until an answer comes: the same write over the same version cannot do harm. */
-    private static void write(NodeStep step, ClusterStore store, StoreState.Seen seen, StoreVote next) {
+    private static void write(NodeStep step, ClusterStore store, StoreState.Observation seen, StoreVote next) {
         var effect = new Effect.WriteStore(store.id(), next, seen.writes());
         if (step.isDue(effect.toString())) {
             step.emit(effect);
@@ -176,11 +176,11 @@ final class StoreLease {
     }
 
     /** True when the holder has not written the vote for so long that nothing acts by it any more. */
-    private static boolean isAbandoned(NodeStep step, ClusterStore store, StoreState.Seen seen) {
+    private static boolean isAbandoned(NodeStep step, ClusterStore store, StoreState.Observation seen) {
         return step.now >= mayTakeNanos(step, store, seen) || !step.keeps(Safeguard.WATCH_BEFORE_TAKING);
     }
 
-    private static long mayTakeNanos(NodeStep step, ClusterStore store, StoreState.Seen seen) {
+    private static long mayTakeNanos(NodeStep step, ClusterStore store, StoreState.Observation seen) {
         return seen.atNanos()
                 + (step.keeps(Safeguard.WATCH_COVERS_FENCE)
                         ? store.timing().promiseNanos(step.timing)

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param leavingNanos since when this node is ready to leave
  */
 public record StoreState(
-        @Nullable Seen seen,
+        @Nullable Observation seen,
         long writtenNanos,
         long leasedNanos,
         long resumedNanos,
@@ -40,7 +40,7 @@ public record StoreState(
      * @param writes its number
      * @param atNanos when this node first saw it
      */
-    public record Seen(StoreVote vote, long writes, long atNanos) {}
+    public record Observation(StoreVote vote, long writes, long atNanos) {}
 
     /** Heartbeat rounds that followed each other without a gap: when the first and the last one were sent. */
     public record Streak(long firstNanos, long lastNanos) {
@@ -93,7 +93,7 @@ public record StoreState(
         return seen != null && node.equals(seen.vote().of());
     }
 
-    StoreState with(Seen next) {
+    StoreState with(Observation next) {
         return new StoreState(next, writtenNanos, leasedNanos, resumedNanos, acknowledged, leavingNanos, contact);
     }
 

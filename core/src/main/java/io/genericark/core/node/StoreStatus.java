@@ -97,7 +97,7 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
                         "start ark on " + away));
     }
 
-    private static StoreStatus heldByOther(NodeView view, ClusterStore store, StoreState.Seen seen, long now) {
+    private static StoreStatus heldByOther(NodeView view, ClusterStore store, StoreState.Observation seen, long now) {
         var holder = seen.vote().of();
         var silent = now - seen.atNanos();
         if (view.lease().runs(now)) {

@@ -110,12 +110,12 @@ final class UnprotectedStop {
             return;
         }
         if (step.locals.values().stream().anyMatch(UnprotectedStop::isChanging) || (recorded && !isKnown(step))) {
-            step.letGo(Severity.WARNING, step.self + " is stopping, and its services have changed meanwhile");
+            step.releaseAll(Severity.WARNING, step.self + " is stopping, and its services have changed meanwhile");
             return;
         }
         var index = recorded ? step.cluster.index() : Long.MAX_VALUE;
         step.activity = Activity.UNPROTECTED;
-        step.unprotected = new Unprotected(index, step.now);
+        step.unprotected = new UnprotectedState(index, step.now);
         step.note(Severity.WARNING, "{} is stopping; its services keep running without a lease", step.self);
         step.emit(new Effect.LeaveRunning(index));
     }

@@ -21,7 +21,7 @@
  * <tr><td>{@link Lease}             <td>The right to act, with the heartbeat rounds that may extend it.
  * <tr><td>{@link UnprotectedStop}   <td>Stops in maintenance, and leaves the services running.
  * <tr><td>{@link Adoption}          <td>Takes over what was left running.
- * <tr><td>{@link Unprotected}       <td>What a node knows about what was left running.
+ * <tr><td>{@link UnprotectedState}       <td>What a node knows about what was left running.
  * <tr><td>{@link StoreLease}        <td>Takes, keeps and gives back the vote of the store.
  * <tr><td>{@link StoreAnswers}      <td>Applies what the store answers.
  * <tr><td>{@link StoreState}        <td>What the node knows about the store.

@@ -44,7 +44,7 @@ class StoreCommandsTest {
                 .satisfies(refusal -> assertThat(refusal.text()).contains(why));
     }
 
-    private MembershipState presence(NodeId node) {
+    private MembershipState membership(NodeId node) {
         return Objects.requireNonNull(state.nodes().get(node)).presence();
     }
 
@@ -77,16 +77,16 @@ class StoreCommandsTest {
     @Test
     void aNodeIsLostWhenTheOtherOneSuspectsItAndHasTheVote() {
         accepts(suspect(A, B, 1));
-        assertThat(presence(B)).isEqualTo(MembershipState.JOINED);
+        assertThat(membership(B)).isEqualTo(MembershipState.JOINED);
         accepts(new Command.HasVote(A, STORE, 1));
-        assertThat(presence(B)).isEqualTo(MembershipState.LOST);
+        assertThat(membership(B)).isEqualTo(MembershipState.LOST);
     }
 
     @Test
     void theVoteOfOneNodeDoesNotHelpTheSuspicionOfTheOther() {
         accepts(new Command.HasVote(A, STORE, 1));
         accepts(suspect(B, A, 1));
-        assertThat(presence(A)).isEqualTo(MembershipState.JOINED);
+        assertThat(membership(A)).isEqualTo(MembershipState.JOINED);
     }
 
     @Test
@@ -99,7 +99,7 @@ class StoreCommandsTest {
         refuses(new Command.GivesVote(A, STORE, 2), "vote 2 of the store is over");
         refuses(new Command.HasVote(B, "another", 9), "the store another is not a voter");
         assertThat(state.store()).isEqualTo(new ClusterStore(STORE, StoreTiming.DEFAULT, null, 2, null));
-        assertThat(presence(A)).isEqualTo(MembershipState.JOINED);
+        assertThat(membership(A)).isEqualTo(MembershipState.JOINED);
     }
 
     @Test

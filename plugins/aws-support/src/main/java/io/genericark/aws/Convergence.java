@@ -35,7 +35,7 @@ final class Convergence<S, T extends Change> {
     /** The reason if a kit names none. */
     static final String NOTHING_LEFT = "it is not in service, although nothing is left to change";
 
-    private static final int LOOKS_AFTER_WRITING = 6;
+    private static final int CHECKS_AFTER_WRITING = 6;
     private static final Duration WAIT_INTERVAL = Duration.ofMillis(500);
 
     private final ReconcilingKit<S, T> kit;
@@ -47,9 +47,9 @@ final class Convergence<S, T extends Change> {
     private final Semaphore underWay;
     private final Set<Step> awaited = new HashSet<>();
     private Duration nextPause;
-    private int looksAfterWriting;
+    private int checksAfterWriting;
     private boolean allWritten;
-    private @Nullable Duration leftWhenOnlyOwed;
+    private @Nullable Duration leftWhenOnlyPending;
     private volatile @Nullable KitException gateClosed;
 
     Convergence(ReconcilingKit<S, T> kit, ReconcilingKit.Planner<S, T> planner, KitContext ctx, Pause pause)
@@ -66,20 +66,20 @@ final class Convergence<S, T extends Change> {
 
     /** Runs, and first logs what differs: for a repair, after which the cause can no longer be seen. */
     void runAndShow() throws KitException {
-        Reconciliation<T> plan = look();
+        Reconciliation<T> plan = observeAndPlan();
         plan.changes()
                 .forEach(change -> ctx.log().warn("repairing: {}", change.step().why()));
         run(plan);
     }
 
     void run() throws KitException {
-        run(look());
+        run(observeAndPlan());
     }
 
     private void run(Reconciliation<T> first) throws KitException {
         Reconciliation<T> plan = first;
         while (goesOn(plan)) {
-            Optional<Reconciliation<T>> next = write(plan) ? lookAfter(plan) : Optional.empty();
+            Optional<Reconciliation<T>> next = write(plan) ? observeAfter(plan) : Optional.empty();
             if (next.isEmpty()) {
                 plan = withoutWritten(plan);
                 break;
@@ -90,11 +90,11 @@ final class Convergence<S, T extends Change> {
     }
 
     /** Reads the state again; empty if that fails while only pending changes are left: the resource is in service already. */
-    private Optional<Reconciliation<T>> lookAfter(Reconciliation<T> plan) throws KitException {
+    private Optional<Reconciliation<T>> observeAfter(Reconciliation<T> plan) throws KitException {
         try {
-            return Optional.of(look());
+            return Optional.of(observeAndPlan());
         } catch (KitException e) {
-            if (!isOnlyOwed(plan) || Thread.currentThread().isInterrupted()) {
+            if (!isOnlyPending(plan) || Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             ctx.warn("the last write could not be verified: " + e.getMessage());
@@ -117,7 +117,7 @@ final class Convergence<S, T extends Change> {
             ctx.warn(remark);
         }
         if (!plan.changes().isEmpty()) {
-            ctx.warn(attempts.owed(plan.changes()));
+            ctx.warn(attempts.pending(plan.changes()));
         }
         if (plan.service() == ServiceState.IN_SERVICE) {
             plan.obstacles().forEach(obstacle -> ctx.warn(String.valueOf(obstacle.getMessage())));
@@ -134,7 +134,7 @@ final class Convergence<S, T extends Change> {
         if (plan.changes().isEmpty()) {
             return false;
         }
-        if (!isOnlyOwed(plan)) {
+        if (!isOnlyPending(plan)) {
             return true;
         }
         giveUp(plan);
@@ -142,7 +142,7 @@ final class Convergence<S, T extends Change> {
             return true;
         }
         return plan.changes().stream().noneMatch(change -> attempts.isLeft(targetOf(change)))
-                && looksAfterWriting < LOOKS_AFTER_WRITING
+                && checksAfterWriting < CHECKS_AFTER_WRITING
                 && hasTimeFor(nextPause);
     }
 
@@ -152,9 +152,9 @@ final class Convergence<S, T extends Change> {
                 .map(Convergence::targetOf)
                 .filter(attempts::isInVain)
                 .toList();
-        Duration before = leftWhenOnlyOwed;
+        Duration before = leftWhenOnlyPending;
         if (before == null && !inVain.isEmpty()) {
-            leftWhenOnlyOwed = ctx.timeLeft();
+            leftWhenOnlyPending = ctx.timeLeft();
         } else if (before != null
                 && before.minus(ctx.timeLeft()).plus(nextPause).compareTo(ctx.longestCall()) > 0) {
             attempts.giveUp(inVain);
@@ -165,13 +165,13 @@ final class Convergence<S, T extends Change> {
      * Reads the state, and retries temporary failures while there is time. If the time runs out during a retry, the previous
      * failure is thrown, because it says more.
      */
-    private Reconciliation<T> look() throws KitException {
+    private Reconciliation<T> observeAndPlan() throws KitException {
         @Nullable KitException before = null;
         while (true) {
             boolean written = allWritten;
             allWritten = false;
             try {
-                Reconciliation<T> plan = kit.look(ctx, planner, written ? kit::observeWritten : kit::observe)
+                Reconciliation<T> plan = kit.observeAndPlan(ctx, planner, written ? kit::observeWritten : kit::observe)
                         .due();
                 attempts.want(plan.changes().stream()
                         .filter(change -> !(change instanceof Wait))
@@ -189,16 +189,16 @@ final class Convergence<S, T extends Change> {
     }
 
     /** The failure of the last read. Once something was sent, its outcome is unknown. */
-    private KitException unseen(KitException look) {
+    private KitException unseen(KitException check) {
         Set<String> sent = attempts.sent();
         return sent.isEmpty()
-                ? look
+                ? check
                 : new KitException(
                         Kind.INDETERMINATE,
                         "written but not verified: " + String.join(", ", sent),
-                        look.what() + ": " + look.why(),
-                        look.next(),
-                        look);
+                        check.what() + ": " + check.why(),
+                        check.next(),
+                        check);
     }
 
     /**
@@ -210,19 +210,19 @@ final class Convergence<S, T extends Change> {
             await(wait);
             return true;
         }
-        boolean onlyOwed = isOnlyOwed(plan);
+        boolean onlyPending = isOnlyPending(plan);
         List<T> open = plan.changes().stream()
                 .filter(attempts::isOpen)
-                .filter(change -> onlyOwed || !isOwed(change) || !attempts.isFailed(targetOf(change)))
+                .filter(change -> onlyPending || !isPending(change) || !attempts.isFailed(targetOf(change)))
                 .toList();
         if (!open.isEmpty()) {
             return apply(open, plan) || restOrGiveUp(plan);
         }
-        boolean left = !onlyOwed
+        boolean left = !onlyPending
                 && plan.changes().stream()
-                        .filter(change -> !isOwed(change))
+                        .filter(change -> !isPending(change))
                         .allMatch(change -> attempts.isLeft(targetOf(change)));
-        if (left || ++looksAfterWriting > LOOKS_AFTER_WRITING) {
+        if (left || ++checksAfterWriting > CHECKS_AFTER_WRITING) {
             throw attempts.missing(plan.changes());
         }
         return restOrGiveUp(plan);
@@ -235,7 +235,7 @@ final class Convergence<S, T extends Change> {
         }
         if (awaited.add(wait.step())) {
             ctx.log().info("{}: {}", wait.step().target(), wait.step().change());
-            looksAfterWriting = 0;
+            checksAfterWriting = 0;
         }
         sleep(WAIT_INTERVAL);
     }
@@ -243,7 +243,7 @@ final class Convergence<S, T extends Change> {
     /** Makes these changes; false if one should be retried. */
     private boolean apply(List<T> open, Reconciliation<T> plan) throws KitException {
         Set<String> planned = plan.changes().stream().map(Convergence::targetOf).collect(Collectors.toSet());
-        Map<String, Optional<KitException>> outcomes = new Round<>(
+        Map<String, Optional<KitException>> outcomes = new ConvergencePass<>(
                         open,
                         target -> planned.contains(target) ? attempts.failure(target) : Optional.empty(),
                         this::writeOnce)
@@ -317,7 +317,7 @@ final class Convergence<S, T extends Change> {
 
     private boolean restOrGiveUp(Reconciliation<T> plan) throws KitException {
         if (!hasTimeFor(nextPause)) {
-            if (isOnlyOwed(plan)) {
+            if (isOnlyPending(plan)) {
                 return false;
             }
             throw attempts.missing(plan.changes());
@@ -344,12 +344,12 @@ final class Convergence<S, T extends Change> {
         }
     }
 
-    private boolean isOnlyOwed(Reconciliation<T> plan) {
+    private boolean isOnlyPending(Reconciliation<T> plan) {
         return plan.service() == ServiceState.IN_SERVICE
-                || plan.changes().stream().allMatch(Convergence::isOwed);
+                || plan.changes().stream().allMatch(Convergence::isPending);
     }
 
-    private static boolean isOwed(Change change) {
+    private static boolean isPending(Change change) {
         return change.necessity() == Necessity.OWED;
     }
 

@@ -77,7 +77,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
      * Makes each call of this kit once, for the warm-up, on clients that send nothing and return replies that the kit supplies. The
      * content of the replies does not matter, but they should have the form of real ones, so that the same code parses them.
      */
-    protected abstract void rehearse(Rehearsal aws) throws KitException;
+    protected abstract void warmUp(WarmUpClients aws) throws KitException;
 
     /**
      * Waits for whatever would delay the change, such as a {@link RequestBudget}. Runs before the gate and does not count towards the
@@ -97,8 +97,8 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public final void warmUp() throws KitException {
-        try (Rehearsal aws = new Rehearsal()) {
-            rehearse(aws);
+        try (WarmUpClients aws = new WarmUpClients()) {
+            warmUp(aws);
         }
     }
 
@@ -228,7 +228,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public final Plan plan(KitContext ctx) throws KitException {
-        Reconciliation<T> plan = look(ctx, this::plan, this::observe);
+        Reconciliation<T> plan = observeAndPlan(ctx, this::plan, this::observe);
         List<Step> steps = plan.changes().stream().map(Change::step).toList();
         return new Plan(
                 steps,
@@ -241,12 +241,14 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     /** Reads the state. */
     @FunctionalInterface
-    interface Looking<S> {
+    interface Observer<S> {
         S at(KitContext ctx) throws KitException;
     }
 
     /** Reads the state and plans. */
-    final Reconciliation<T> look(KitContext ctx, Planner<S, T> planner, Looking<S> looking) throws KitException {
-        return planner.plan(ctx.parameters(), Parallel.call(ctx.timeLeft(), "reading from AWS", () -> looking.at(ctx)));
+    final Reconciliation<T> observeAndPlan(KitContext ctx, Planner<S, T> planner, Observer<S> observer)
+            throws KitException {
+        return planner.plan(
+                ctx.parameters(), Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observer.at(ctx)));
     }
 }

@@ -118,7 +118,7 @@ final class TargetProgress {
     }
 
     /** The warning about changes that are still pending although the resource is in service. */
-    String owed(List<? extends Change> open) {
+    String pending(List<? extends Change> open) {
         List<KitException> reasons = reasons(open, change -> true);
         String next = reasons.stream()
                 .filter(reason -> reason.kind() == Kind.DENIED || reason.kind() == Kind.BROKEN)

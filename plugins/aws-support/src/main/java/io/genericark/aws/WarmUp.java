@@ -30,7 +30,7 @@ final class WarmUp {
     }
 
     static void of(AwsCredentialsProvider credentials, SdkHttpClient http) {
-        attempt("TLS", WarmUp::greeting);
+        attempt("TLS", WarmUp::hello);
         attempt("HTTP", () -> connection(http));
         attempt("credentials", credentials::resolveCredentials);
     }
@@ -44,7 +44,7 @@ final class WarmUp {
     }
 
     /** Creates a TLS ClientHello without sending it: loads random numbers, keys, ciphers and trusted certificates. */
-    private static void greeting() throws IOException, GeneralSecurityException {
+    private static void hello() throws IOException, GeneralSecurityException {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine("localhost", 443);
         engine.setUseClientMode(true);
         engine.beginHandshake();

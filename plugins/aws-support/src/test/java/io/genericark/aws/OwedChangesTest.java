@@ -62,7 +62,9 @@ class OwedChangesTest {
     @DisplayName("targets on which others depend are written first, as few writes may run at a time")
     void awaitedFirst() {
         List<ToyKit.Put> plan = List.of(put("a"), put("b"), put("c"), put("d", "c"), put("e", "d", "b"));
-        assertThat(Round.awaitedFirst(plan)).extracting(ToyKit.Put::key).containsExactly("b", "c", "d", "a", "e");
+        assertThat(ConvergencePass.awaitedFirst(plan))
+                .extracting(ToyKit.Put::key)
+                .containsExactly("b", "c", "d", "a", "e");
     }
 
     private static ToyKit.Put put(String key, String... after) {
@@ -219,7 +221,7 @@ class OwedChangesTest {
         kit.where("a", "mine").where("b", "far");
         kit.incident("b", (k, change) -> {
             k.world.put("b", "mine");
-            k.failingLooks.add(new KitException(DENIED, "no look", "not allowed", "allow it"));
+            k.failingChecks.add(new KitException(DENIED, "no look", "not allowed", "allow it"));
         });
         kit.restore(ctx);
         assertThat(ctx.warnings()).singleElement().asString().contains("could not be verified", "no look");

@@ -146,8 +146,8 @@ class ReconcilingKitTest {
 
     @Test
     @DisplayName("a throttled look is repeated")
-    void throttledLook() throws KitException {
-        kit.failingLooks.add(new KitException(TRANSIENT, "no look", "throttled", ""));
+    void throttledRead() throws KitException {
+        kit.failingChecks.add(new KitException(TRANSIENT, "no look", "throttled", ""));
         kit.where("a", "theirs").restore(ctx);
         assertThat(kit.writes).containsExactly("a");
     }
@@ -172,7 +172,7 @@ class ReconcilingKitTest {
     void writtenUnseen() {
         kit.where("a", "theirs").incident("a", (k, change) -> {
             k.world.put("a", "mine");
-            k.failingLooks.add(new KitException(DENIED, "no look", "denied", "allow it"));
+            k.failingChecks.add(new KitException(DENIED, "no look", "denied", "allow it"));
         });
         KitException failure = failureOfRestore();
         assertThat(failure.kind()).isEqualTo(INDETERMINATE);
@@ -281,7 +281,7 @@ class ReconcilingKitTest {
         assertThat(kit.quickCheck(ctx)).isEqualTo(Health.healthy());
         kit.where("b", "theirs");
         assertThat(kit.quickCheck(ctx)).isEqualTo(Health.failed("b is theirs"));
-        kit.failingLooks.add(new KitException(Kind.DENIED, "no look", "denied", ""));
+        kit.failingChecks.add(new KitException(Kind.DENIED, "no look", "denied", ""));
         assertThat(kit.quickCheck(ctx)).isEqualTo(Health.unknown("no look: denied"));
         assertThat(kit.writes).isEmpty();
     }
@@ -399,7 +399,7 @@ class ReconcilingKitTest {
                         "ERROR it cannot be: why",
                         "WARNING toy: remark",
                         "OK trial: done");
-        kit.failingLooks.add(new KitException(DENIED, "it was not read", "why", "next"));
+        kit.failingChecks.add(new KitException(DENIED, "it was not read", "why", "next"));
         assertThat(kit.examine(ctx, seen -> List.of(trial)))
                 .extracting(Preflight.Finding::what)
                 .containsExactly("it was not read");

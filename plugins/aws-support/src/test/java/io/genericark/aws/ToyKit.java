@@ -55,7 +55,7 @@ final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
     RetryPolicy persistence = RetryPolicy.AS_LONG_AS_THERE_IS_TIME;
     final List<Integer> gatesLeftAtTurn = Collections.synchronizedList(new ArrayList<>());
     final List<String> writes = new ArrayList<>();
-    final Deque<KitException> failingLooks = new ArrayDeque<>();
+    final Deque<KitException> failingChecks = new ArrayDeque<>();
     /** Each read, by what was read. */
     final List<String> looks = new ArrayList<>();
     /** What looks after writing show, as long as there is something here. */
@@ -114,7 +114,7 @@ final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
     }
 
     private void failIfMeant() throws KitException {
-        KitException failure = failingLooks.poll();
+        KitException failure = failingChecks.poll();
         if (failure != null) {
             throw failure;
         }
@@ -175,7 +175,7 @@ final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
     }
 
     @Override
-    protected void rehearse(Rehearsal aws) {
+    protected void warmUp(WarmUpClients aws) {
         rehearsals++;
     }
 

@@ -116,7 +116,7 @@ class WrongClockTest {
             if (Duration.between(signed, now).abs().compareTo(Duration.ofMinutes(5)) > 0) {
                 return reply(401, "", now);
             }
-            return isDryRun(request) ? reply(412, TRIED, now) : reply(200, Rehearsal.EC2_DONE, now);
+            return isDryRun(request) ? reply(412, TRIED, now) : reply(200, WarmUpClients.EC2_DONE, now);
         }
 
         private static boolean isDryRun(HttpExecuteRequest request) {

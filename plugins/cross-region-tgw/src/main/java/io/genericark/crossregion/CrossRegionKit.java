@@ -21,9 +21,9 @@ import io.genericark.aws.Parallel;
 import io.genericark.aws.Pause;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
-import io.genericark.aws.Rehearsal;
 import io.genericark.aws.RequestBudget;
 import io.genericark.aws.ServiceState;
+import io.genericark.aws.WarmUpClients;
 import io.genericark.crossregion.observe.AccessObserver;
 import io.genericark.crossregion.observe.Observation;
 import io.genericark.crossregion.observe.ObservationRequest;
@@ -63,7 +63,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
             "cross-region-tgw",
             "0.1.0",
             "Routes VIPs to this node from several regions, using the route tables of VPCs and transit gateways.",
-            Settings.SPECS,
+            CrossRegionSettings.SPECS,
             TIMEOUTS);
 
     /**
@@ -112,7 +112,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     @Override
     public List<Trace> trace(KitContext ctx) throws KitException {
         Observation seen = Parallel.call(ctx.timeLeft(), "the trace", () -> observe(ctx));
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return new WalkReport(
                         settings,
                         seen.topology(),
@@ -124,7 +124,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     @Override
     public String snapshot(KitContext ctx) throws KitException {
         Observation seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         AccessRules access = access(ctx, settings, seen, EnumSet.allOf(AccessRules.Kind.class));
         Scope scope = settings.scope().without(seen.unwritable());
         return new Snapshot(settings.vips(), scope, settings.clients(), seen.topology(), access).write();
@@ -139,7 +139,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         } catch (KitException e) {
             return Health.unknown(String.valueOf(e.getMessage()));
         }
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
         if (plan.service() != ServiceState.IN_SERVICE && !plan.obstacles().isEmpty()) {
             return health(plan);
@@ -150,7 +150,8 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     }
 
     /** What would keep clients from this node after all changes that the kit can make. */
-    private List<Finding> faults(KitContext ctx, Settings settings, Observation seen, Reconciliation<VipChange> plan)
+    private List<Finding> faults(
+            KitContext ctx, CrossRegionSettings settings, Observation seen, Reconciliation<VipChange> plan)
             throws KitException {
         AccessRules access = settings.clients().equals(Clients.UNSPECIFIED)
                 ? AccessRules.NONE
@@ -164,7 +165,8 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     }
 
     /** Leaves half of the action's time for what follows. */
-    private AccessRules access(KitContext ctx, Settings settings, Observation seen, Set<AccessRules.Kind> kinds)
+    private AccessRules access(
+            KitContext ctx, CrossRegionSettings settings, Observation seen, Set<AccessRules.Kind> kinds)
             throws KitException {
         Endpoints endpoints = settings.directConnect();
         return new AccessObserver(
@@ -177,7 +179,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return examine(ctx, seen -> {
             Examination examination = new Examination(settings, seen);
             List<Finding> all = new ArrayList<>(examination.missingRoutes());
@@ -196,7 +198,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     /** Walks from every network, whether or not it is named as one of clients: as packets go now if the VIPs are here, else as after a move here. */
     @Override
     public List<Finding> deepPreflight(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return examineWithoutRemarks(ctx, seen -> {
             List<Finding> all =
                     new ArrayList<>(new Examination(settings, seen).findings(ctx.timeLeft(), trier(ctx, settings)));
@@ -216,7 +218,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         });
     }
 
-    private Examination.Trier trier(KitContext ctx, Settings settings) {
+    private Examination.Trier trier(KitContext ctx, CrossRegionSettings settings) {
         return place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)));
     }
 
@@ -226,8 +228,8 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     }
 
     @Override
-    protected void rehearse(Rehearsal aws) throws KitException {
-        CrossRegionRehearsal.run(aws);
+    protected void warmUp(WarmUpClients aws) throws KitException {
+        CrossRegionWarmUp.run(aws);
         node.warmUp();
     }
 
@@ -248,7 +250,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
 
     @Override
     protected Reconciliation<VipChange> plan(Parameters wanted, Observation seen) throws KitException {
-        return Decision.reconcile(Settings.of(wanted), seen);
+        return Decision.reconcile(CrossRegionSettings.of(wanted), seen);
     }
 
     @Override
@@ -258,7 +260,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
 
     @Override
     protected void awaitTurn(KitContext ctx, VipChange change) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         RegionAccess where = settings.rights(change.place());
         String unwritten = change.step().target() + " was not written";
         budgets.computeIfAbsent(new Quota(where, change.operation()), quota -> fullBudget.get())
@@ -268,30 +270,30 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
 
     @Override
     protected void apply(KitContext ctx, VipChange change) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         RegionAccess where = settings.rights(change.place());
         new Ec2Writes(node.ec2(settings.node(), where.region(), where.role(), CallBounds.of(ctx))).make(change);
     }
 
     private ObservationRequest request(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return settings.request(node.eni(settings.node()), ctx.node(), node.region(settings.node()));
     }
 
     private Function<RegionAccess, Ec2Calls> calls(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         CallBounds bounds = CallBounds.of(ctx);
         return where -> node.ec2(settings.node(), where.region(), where.role(), bounds);
     }
 
     /** The same calls as dry runs. */
-    private Ec2Calls trial(KitContext ctx, Settings settings, RegionAccess where) throws KitException {
+    private Ec2Calls trial(KitContext ctx, CrossRegionSettings settings, RegionAccess where) throws KitException {
         return node.ec2Trial(settings.node(), where.region(), where.role(), CallBounds.of(ctx));
     }
 
     /** This instance's own interface exists as long as the instance runs, so the region or the endpoint must be wrong. */
     private Observation checked(KitContext ctx, Observation seen) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         if (seen.own().isEmpty() && settings.node().eni().isEmpty()) {
             throw Ec2Calls.lookedInTheWrongPlace(node.eni(settings.node()), node.region(settings.node()));
         }

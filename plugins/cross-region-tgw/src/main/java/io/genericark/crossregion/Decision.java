@@ -39,12 +39,12 @@ import java.util.stream.Stream;
 record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
 
     /** The decision for an existing interface. */
-    static Decision of(Settings wanted, Observation seen, Eni own) {
+    static Decision of(CrossRegionSettings wanted, Observation seen, Eni own) {
         return of(wanted, seen, own, seen.topology());
     }
 
     /** The same, with a different topology of the same places. */
-    static Decision of(Settings wanted, Observation seen, Eni own, Topology topology) {
+    static Decision of(CrossRegionSettings wanted, Observation seen, Eni own, Topology topology) {
         Plan everywhere = Plan.of(new PlanRequest(wanted.vips(), own.id(), wanted.scope()), topology);
         List<VipChange> withheld = everywhere.changes().stream()
                 .filter(change -> !seen.rights().containsKey(change.place()))
@@ -61,7 +61,7 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
     }
 
     /** The result for the kit. */
-    static Reconciliation<VipChange> reconcile(Settings wanted, Observation seen) {
+    static Reconciliation<VipChange> reconcile(CrossRegionSettings wanted, Observation seen) {
         if (seen.own().isEmpty()) {
             return Reconciliation.impossible(
                     ServiceState.OUT_OF_SERVICE, unusable("this node's interface does not exist in its region"));
@@ -79,7 +79,7 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
     }
 
     /** Whether packets to a VIP arrive at this node, at least those from its own VPC. */
-    private static ServiceState service(Settings wanted, Eni own, Topology topology) {
+    private static ServiceState service(CrossRegionSettings wanted, Eni own, Topology topology) {
         Target here = new Target.Eni(own.id());
         boolean arrives = own.sourceDestCheck() == Eni.SourceDestCheck.OFF
                 && new TopologyIndex(topology)
@@ -91,7 +91,7 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
     }
 
     /** The tables from which somebody else has deleted a route of a VIP. With create-missing they are simply written again. */
-    private static List<String> lost(Settings wanted, Observation seen) {
+    private static List<String> lost(CrossRegionSettings wanted, Observation seen) {
         if (wanted.scope().missing() == Scope.Missing.CREATE) {
             return List.of();
         }

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** The preflight findings of this kit: from the observed state, and from dry runs of the writes. */
 final class Examination {
 
-    private final Settings wanted;
+    private final CrossRegionSettings wanted;
     private final Observation seen;
 
-    Examination(Settings wanted, Observation seen) {
+    Examination(CrossRegionSettings wanted, Observation seen) {
         this.wanted = wanted;
         this.seen = seen;
     }

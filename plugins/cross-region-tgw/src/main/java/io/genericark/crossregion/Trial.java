@@ -31,18 +31,18 @@ final class Trial {
     /** A placeholder for another interface; no interface has this id. */
     private static final EniId ELSEWHERE = new EniId("eni-00000000");
 
-    private final Settings wanted;
+    private final CrossRegionSettings wanted;
     private final Observation seen;
     private final Eni own;
 
-    private Trial(Settings wanted, Observation seen, Eni own) {
+    private Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
         this.wanted = wanted;
         this.seen = seen;
         this.own = own;
     }
 
     /** The writes needed if every route pointed elsewhere and this node's source/dest check were on. */
-    static List<VipChange> writes(Settings wanted, Observation seen, Eni own) {
+    static List<VipChange> writes(CrossRegionSettings wanted, Observation seen, Eni own) {
         return new Trial(wanted, seen, own).writes();
     }
 

@@ -10,11 +10,11 @@ import io.genericark.aws.ServiceState;
 import io.genericark.crossregion.topology.AccessRules;
 import io.genericark.crossregion.topology.Topology;
 import io.genericark.crossregion.topology.TopologyIndex;
+import io.genericark.crossregion.walk.PacketPath;
+import io.genericark.crossregion.walk.PacketPath.Direction;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.Source;
 import io.genericark.crossregion.walk.Verdict.Kind;
-import io.genericark.crossregion.walk.Walk;
-import io.genericark.crossregion.walk.Way;
-import io.genericark.crossregion.walk.Way.Direction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,40 +23,41 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Turns walks to VIPs into traces and warnings. Pure. */
-record WalkReport(Settings settings, Topology topology, AccessRules access, EniId owner) {
+record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules access, EniId owner) {
 
-    private List<Way> ways(CidrBlock vip) {
-        return Walk.of(topology, access, owner, vip, settings.clients()).ways();
+    private List<PacketPath> ways(CidrBlock vip) {
+        return ReachabilityCheck.of(topology, access, owner, vip, settings.clients())
+                .ways();
     }
 
     /** Every path to each VIP and back. */
     List<Trace> traces() {
         List<Trace> all = new ArrayList<>();
         for (CidrBlock vip : settings.vips()) {
-            for (Way way : ways(vip)) {
-                all.add(trace(way, vip, settings.vips().size() > 1));
+            for (PacketPath path : ways(vip)) {
+                all.add(trace(path, vip, settings.vips().size() > 1));
             }
         }
         return all;
     }
 
-    private static Trace trace(Way way, CidrBlock vip, boolean several) {
-        String head = (way.direction() == Direction.TO_VIP ? "" : "back to ") + way.source() + " in "
-                + way.source().place().region();
-        String reason = way.verdict().reason()
-                + way.wrong().map(table -> "; first wrong: " + table).orElse("")
-                + way.verdict().conditions().stream()
+    private static Trace trace(PacketPath path, CidrBlock vip, boolean several) {
+        String head = (path.direction() == Direction.TO_VIP ? "" : "back to ") + path.source() + " in "
+                + path.source().place().region();
+        String reason = path.verdict().reason()
+                + path.wrong().map(table -> "; first wrong: " + table).orElse("")
+                + path.verdict().conditions().stream()
                         .map(condition -> "; only if " + condition)
                         .collect(Collectors.joining())
-                + way.verdict().next().stream()
+                + path.verdict().next().stream()
                         .map(command -> ". Next: " + command)
                         .collect(Collectors.joining());
         return new Trace(
                 several ? head + " (" + vip + ")" : head,
-                way.hops().stream()
+                path.hops().stream()
                         .map(hop -> new Hop(hop.region() + " " + hop.table(), hop.to(), hop.rule()))
                         .toList(),
-                verdict(way.verdict().kind()),
+                verdict(path.verdict().kind()),
                 reason);
     }
 
@@ -93,13 +94,13 @@ record WalkReport(Settings settings, Topology topology, AccessRules access, EniI
         List<Preflight.Finding> faults = new ArrayList<>();
         for (CidrBlock vip : settings.vips()) {
             Set<Source> lost = new HashSet<>();
-            for (Way way : ways(vip)) {
-                if (isAsked.test(way.source(), vip) && isFault(way) && lost.add(way.source())) {
+            for (PacketPath path : ways(vip)) {
+                if (isAsked.test(path.source(), vip) && isFault(path) && lost.add(path.source())) {
                     // a route to this node would cut the clients off from the one that has the VIP
                     boolean isPremature = here != ServiceState.IN_SERVICE
-                            && way.direction() == Direction.TO_VIP
-                            && way.wrong().isPresent();
-                    faults.add(fault(vip, way, isPremature ? "ark vip verify " + tag : next(way)));
+                            && path.direction() == Direction.TO_VIP
+                            && path.wrong().isPresent();
+                    faults.add(fault(vip, path, isPremature ? "ark vip verify " + tag : next(path)));
                 }
             }
         }
@@ -112,9 +113,10 @@ record WalkReport(Settings settings, Topology topology, AccessRules access, EniI
         return faults;
     }
 
-    private boolean isFault(Way way) {
-        return way.verdict().isFailure()
-                || (way.source() instanceof Source.NotFound && topology.unread().isEmpty());
+    private boolean isFault(PacketPath path) {
+        return path.verdict().isFailure()
+                || (path.source() instanceof Source.NotFound
+                        && topology.unread().isEmpty());
     }
 
     private boolean isAsked(TopologyIndex index, Source source, CidrBlock vip) {
@@ -126,25 +128,25 @@ record WalkReport(Settings settings, Topology topology, AccessRules access, EniI
                                 .anyMatch(route -> route.destination().prefix(vip) == vip.prefix()));
     }
 
-    private static Preflight.Finding fault(CidrBlock vip, Way way, String next) {
-        String where = way.source() + " in " + way.source().place().region();
+    private static Preflight.Finding fault(CidrBlock vip, PacketPath path, String next) {
+        String where = path.source() + " in " + path.source().place().region();
         return new Preflight.Finding(
                 Preflight.Severity.WARNING,
-                way.direction() == Direction.TO_VIP
+                path.direction() == Direction.TO_VIP
                         ? vip + " does not arrive from " + where
                         : "replies from " + vip + " do not reach " + where,
-                way.verdict().reason()
-                        + way.wrong()
+                path.verdict().reason()
+                        + path.wrong()
                                 .map(table -> " (first wrong: " + table + ")")
                                 .orElse(""),
                 next);
     }
 
-    private static String next(Way way) {
-        if (!way.verdict().next().isEmpty()) {
-            return String.join("; ", way.verdict().next());
+    private static String next(PacketPath path) {
+        if (!path.verdict().next().isEmpty()) {
+            return String.join("; ", path.verdict().next());
         }
-        return switch (way.verdict().kind()) {
+        return switch (path.verdict().kind()) {
             case UNKNOWN -> "announce these addresses to the transit gateway, or correct the parameter clients";
             case BLOCKED -> "renumber the rules of that network ACL, and allow the traffic first";
             case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER, ARRIVES ->

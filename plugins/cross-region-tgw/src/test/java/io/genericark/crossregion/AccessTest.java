@@ -20,10 +20,10 @@ import io.genericark.awssim.world.PacketResult;
 import io.genericark.awssim.world.SimSecurityGroup;
 import io.genericark.awssim.world.SimSubnet;
 import io.genericark.crossregion.snapshot.Snapshot;
+import io.genericark.crossregion.walk.PacketPath;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.Verdict;
 import io.genericark.crossregion.walk.Verdict.Kind;
-import io.genericark.crossregion.walk.Walk;
-import io.genericark.crossregion.walk.Way;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,10 +54,10 @@ final class AccessTest extends KitOnSampleNet {
         group = net.a.vpc().securityGroup("nodes").protect(net.a.node());
     }
 
-    private Walk walk(String... parameters) throws KitException {
+    private ReachabilityCheck walk(String... parameters) throws KitException {
         Run run = on(net.a, parameters);
         Snapshot seen = Snapshot.read(run.kit().snapshot(run.ctx()));
-        return Walk.of(
+        return ReachabilityCheck.of(
                 seen.topology(),
                 seen.access(),
                 new EniId(net.a.eni()),
@@ -69,7 +69,7 @@ final class AccessTest extends KitOnSampleNet {
     private List<Verdict> verdicts(String clients, String... more) throws KitException {
         String[] parameters =
                 Stream.concat(Stream.of("clients=" + clients), Stream.of(more)).toArray(String[]::new);
-        return walk(parameters).ways().stream().map(Way::verdict).toList();
+        return walk(parameters).ways().stream().map(PacketPath::verdict).toList();
     }
 
     private static NetworkAcl.Entry entry(
@@ -113,11 +113,11 @@ final class AccessTest extends KitOnSampleNet {
         gateway.vpn("10.201.0.0/16");
         gateway.connect(net.a.attachment(), "10.202.0.0/16");
 
-        Walk walk = walk();
+        ReachabilityCheck walk = walk();
 
         assertThat(walk.isGood()).isTrue();
         assertThat(walk.ways())
-                .flatMap(way -> way.verdict().conditions())
+                .flatMap(path -> path.verdict().conditions())
                 .containsExactlyInAnyOrder(
                         "the other side accepts the BGP route to 10.99.0.0/24, and its firewalls let it pass",
                         "the other side routes 10.99.0.10/32 into the VPN, by BGP or by a static route, and its firewalls let it pass",
@@ -156,14 +156,14 @@ final class AccessTest extends KitOnSampleNet {
     void defaultRoute() throws KitException {
         net.a.gateway().vpn(ANY);
         assertThat(walk().ways())
-                .filteredOn(way -> way.verdict().kind() != Kind.ARRIVES)
+                .filteredOn(path -> path.verdict().kind() != Kind.ARRIVES)
                 .singleElement()
-                .satisfies(way -> assertThat(way.verdict().reason()).contains("has a default route only"));
+                .satisfies(path -> assertThat(path.verdict().reason()).contains("has a default route only"));
 
         assertThat(walk("clients=10.200.0.0/16,10.11.1.0/25").ways())
-                .filteredOn(way -> way.direction() == Way.Direction.BACK)
-                .extracting(way -> way.source().getClass().getSimpleName() + " "
-                        + way.source().blocks() + " " + way.verdict().kind())
+                .filteredOn(path -> path.direction() == PacketPath.Direction.BACK)
+                .extracting(path -> path.source().getClass().getSimpleName() + " "
+                        + path.source().blocks() + " " + path.verdict().kind())
                 .containsExactly("InVpc [10.11.1.0/25] ARRIVES", "OnPremises [10.200.0.0/16] ARRIVES");
     }
 
@@ -308,14 +308,14 @@ final class AccessTest extends KitOnSampleNet {
                     .allow(WEB, "10.10.0.0/15")
                     .protect(net.a.node());
 
-            Walk walk = walk("ports=80", "clients=" + String.join(",", clients.keySet()));
+            ReachabilityCheck walk = walk("ports=80", "clients=" + String.join(",", clients.keySet()));
 
             for (var client : clients.entrySet()) {
-                List<Way> ways = walk.ways().stream()
-                        .filter(way -> way.source().blocks().contains(CidrBlock.parse(client.getKey())))
+                List<PacketPath> ways = walk.ways().stream()
+                        .filter(path -> path.source().blocks().contains(CidrBlock.parse(client.getKey())))
                         .toList();
                 PacketResult real = aws.sim().world().connect(client.getValue(), ADDRESS, WEB);
-                boolean arrives = ways.stream().allMatch(way -> way.verdict().kind() == Kind.ARRIVES);
+                boolean arrives = ways.stream().allMatch(path -> path.verdict().kind() == Kind.ARRIVES);
                 assertThat(ways).hasSize(2);
                 assertThat(arrives)
                         .as("seed %d: %s; %s", seed, ways, real.reason())

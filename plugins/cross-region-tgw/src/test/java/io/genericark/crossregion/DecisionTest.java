@@ -15,10 +15,10 @@ import io.genericark.crossregion.plan.VipChange;
 import io.genericark.crossregion.topology.Eni;
 import io.genericark.crossregion.topology.Place;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.PacketPath;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.Source;
 import io.genericark.crossregion.walk.Verdict;
-import io.genericark.crossregion.walk.Walk;
-import io.genericark.crossregion.walk.Way;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,12 +67,12 @@ class DecisionTest {
     }
 
     private static boolean arrives(Topology topology, Eni node) {
-        return Walk.of(topology, node.id(), VIP).ways().stream()
-                .filter(way -> way.direction() == Way.Direction.TO_VIP
-                        && way.source() instanceof Source.InVpc source
+        return ReachabilityCheck.of(topology, node.id(), VIP).ways().stream()
+                .filter(path -> path.direction() == PacketPath.Direction.TO_VIP
+                        && path.source() instanceof Source.InVpc source
                         && source.vpc().equals(node.vpc()))
-                .anyMatch(way -> way.verdict().kind() == Verdict.Kind.ARRIVES
-                        && way.hops().size() == 1);
+                .anyMatch(path -> path.verdict().kind() == Verdict.Kind.ARRIVES
+                        && path.hops().size() == 1);
     }
 
     private static List<Eni> nodes(Topology topology) {
@@ -83,6 +83,7 @@ class DecisionTest {
         Map<Place, RegionAccess> rights = topology.read().stream()
                 .collect(Collectors.toMap(place -> place, place -> new RegionAccess(place.region(), Optional.empty())));
         Observation seen = new Observation(topology, Optional.of(node), Observation.Link.ATTACHED, rights, Set.of());
-        return Decision.reconcile(Settings.of(Parameters.of(Settings.SPECS, Map.of("vip", "10.99.0.10"))), seen);
+        return Decision.reconcile(
+                CrossRegionSettings.of(Parameters.of(CrossRegionSettings.SPECS, Map.of("vip", "10.99.0.10"))), seen);
     }
 }

@@ -73,7 +73,7 @@ abstract class KitOnSampleNet {
             int equals = parameter.indexOf('=');
             given.put(parameter.substring(0, equals), parameter.substring(equals + 1));
         }
-        ContractContext ctx = ContractContext.of("vip", Settings.SPECS, given)
+        ContractContext ctx = ContractContext.of("vip", CrossRegionSettings.SPECS, given)
                 .named(ADDRESS)
                 .on(corner.nodeName())
                 .within(Duration.ofMinutes(2));

@@ -17,10 +17,10 @@ import io.genericark.crossregion.topology.Subnet;
 import io.genericark.crossregion.topology.SubnetId;
 import io.genericark.crossregion.topology.TableId;
 import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.PacketPath;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.Source;
 import io.genericark.crossregion.walk.Verdict;
-import io.genericark.crossregion.walk.Walk;
-import io.genericark.crossregion.walk.Way;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the guarantees of {@link Plan} and {@link Walk} on random topologies, checked by {@link PacketOracle}. {@code -Dark.topologies=N}
+ * Tests the guarantees of {@link Plan} and {@link ReachabilityCheck} on random topologies, checked by {@link PacketOracle}. {@code -Dark.topologies=N}
  * tries N of them, {@code -Dark.topology=SEED} one.
  */
 class RandomTopologyTest {
@@ -79,9 +79,9 @@ class RandomTopologyTest {
                 continue;
             }
             Eni owner = trial.nodes.getFirst();
-            Walk.of(trial.start, owner.id(), trial.vip)
+            ReachabilityCheck.of(trial.start, owner.id(), trial.vip)
                     .ways()
-                    .forEach(way -> verdicts.add(way.verdict().kind()));
+                    .forEach(path -> verdicts.add(path.verdict().kind()));
             changes += Plan.of(
                             new PlanRequest(List.of(trial.vip), owner.id(), Scope.all(Scope.Missing.LEAVE)),
                             trial.start)
@@ -307,19 +307,19 @@ class RandomTopologyTest {
 
         private void walkAgrees(Topology world, Eni owner) {
             PacketOracle oracle = new PacketOracle(world);
-            for (Way way : Walk.of(world, owner.id(), vip).ways()) {
+            for (PacketPath path : ReachabilityCheck.of(world, owner.id(), vip).ways()) {
                 Set<End> ends = EnumSet.noneOf(End.class);
-                if (!(way.source() instanceof Source.InVpc source)) {
+                if (!(path.source() instanceof Source.InVpc source)) {
                     continue;
                 }
                 for (SubnetId subnet : source.subnets()) {
                     ends.addAll(
-                            way.direction() == Way.Direction.TO_VIP
+                            path.direction() == PacketPath.Direction.TO_VIP
                                     ? oracle.toVip(subnet, vip, owner.id())
                                     : oracle.back(owner.subnet(), client(world, subnet), source.vpc()));
                 }
-                assertThat(end(way.verdict().kind()))
-                        .as("%s %s: %s, may end %s", way.direction(), way.source(), way.verdict(), ends)
+                assertThat(end(path.verdict().kind()))
+                        .as("%s %s: %s, may end %s", path.direction(), path.source(), path.verdict(), ends)
                         .isEqualTo(ends.iterator().next());
             }
         }

@@ -14,13 +14,13 @@ import io.genericark.crossregion.topology.RouteTable;
 import io.genericark.crossregion.topology.TableId;
 import io.genericark.crossregion.walk.Dot;
 import io.genericark.crossregion.walk.Mermaid;
+import io.genericark.crossregion.walk.PacketPath;
+import io.genericark.crossregion.walk.PacketPath.Direction;
 import io.genericark.crossregion.walk.Picture;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.Verdict.Kind;
-import io.genericark.crossregion.walk.Walk;
 import io.genericark.crossregion.walk.WalkJson;
 import io.genericark.crossregion.walk.WalkText;
-import io.genericark.crossregion.walk.Way;
-import io.genericark.crossregion.walk.Way.Direction;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Test;
 
 class WalkTest {
 
-    private static Walk walk(Sketch sketch, String owner) {
-        return Walk.of(sketch.topology(), new EniId(owner), VIP);
+    private static ReachabilityCheck walk(Sketch sketch, String owner) {
+        return ReachabilityCheck.of(sketch.topology(), new EniId(owner), VIP);
     }
 
-    private static Way from(Walk walk, String vpc, String zone, Direction direction) {
+    private static PacketPath from(ReachabilityCheck walk, String vpc, String zone, Direction direction) {
         return walk.ways().stream()
                 .filter(w -> w.source().names().containsAll(List.of(vpc, zone)))
                 .filter(w -> w.direction() == direction)
@@ -42,16 +42,17 @@ class WalkTest {
     }
 
     private static void fails(Sketch sketch, String owner, String vpc, Kind kind, String reason, String wrong) {
-        Way way = from(walk(sketch, owner), vpc, vpc.replace("vpc-", "") + "-az1", Direction.TO_VIP);
-        assertThat(way.verdict().kind()).isEqualTo(kind);
-        assertThat(way.verdict().reason()).isEqualTo(reason);
-        assertThat(way.wrong().map(TableId::value)).isEqualTo(Optional.of(wrong).filter(w -> !w.isEmpty()));
+        PacketPath path = from(walk(sketch, owner), vpc, vpc.replace("vpc-", "") + "-az1", Direction.TO_VIP);
+        assertThat(path.verdict().kind()).isEqualTo(kind);
+        assertThat(path.verdict().reason()).isEqualTo(reason);
+        assertThat(path.wrong().map(TableId::value))
+                .isEqualTo(Optional.of(wrong).filter(w -> !w.isEmpty()));
     }
 
     @Test
     @DisplayName("from each VPC and zone the packet reaches the owner, and the answer returns")
     void arrives() {
-        Walk walk = walk(Sketch.threeRegions(), "eni-a");
+        ReachabilityCheck walk = walk(Sketch.threeRegions(), "eni-a");
         assertThat(walk.ways()).hasSize(12);
         assertThat(walk.isGood()).isTrue();
         Golden.check("walk-good.txt", WalkText.ways(walk));
@@ -84,7 +85,7 @@ class WalkTest {
                 .peering("h", "i")
                 .tgwRoute("tgw-rtb-h", VIP, "tgw-attach-hi")
                 .dead("i", "its API did not answer within 2 s");
-        Walk walk = walk(sketch, "eni-a");
+        ReachabilityCheck walk = walk(sketch, "eni-a");
         assertThat(walk.ways())
                 .filteredOn(w -> w.direction() == Direction.TO_VIP)
                 .extracting(w -> w.verdict().kind())
@@ -138,7 +139,7 @@ class WalkTest {
     void zones() {
         Sketch sketch = Sketch.threeRegions().onlyZone("c", 2);
         fails(sketch, "eni-a", "vpc-c", Kind.BLACKHOLE, "tgw-attach-c to tgw-c has no subnet in c-az1", "");
-        Walk walk = walk(sketch, "eni-a");
+        ReachabilityCheck walk = walk(sketch, "eni-a");
         assertThat(from(walk, "vpc-c", "c-az2", Direction.TO_VIP).verdict().kind())
                 .isEqualTo(Kind.ARRIVES);
     }
@@ -230,10 +231,11 @@ class WalkTest {
     @Test
     @DisplayName("a missing way back is found although the way there is right")
     void back() {
-        Walk walk = walk(Sketch.threeRegions().without("tgw-rtb-a", CidrBlock.parse("10.3.0.0/16")), "eni-a");
+        ReachabilityCheck walk =
+                walk(Sketch.threeRegions().without("tgw-rtb-a", CidrBlock.parse("10.3.0.0/16")), "eni-a");
         assertThat(from(walk, "vpc-c", "c-az1", Direction.TO_VIP).verdict().kind())
                 .isEqualTo(Kind.ARRIVES);
-        Way back = from(walk, "vpc-c", "c-az1", Direction.BACK);
+        PacketPath back = from(walk, "vpc-c", "c-az1", Direction.BACK);
         assertThat(back.verdict().reason()).isEqualTo("no route of tgw-rtb-a matches 10.3.1.0/32");
         assertThat(back.wrong()).contains(new TableId("tgw-rtb-a"));
         assertThat(back.verdict().next())

@@ -39,7 +39,7 @@ final class WayToAwsTest extends FaultsContract {
     }
 
     @Override
-    protected String look() {
+    protected String readAction() {
         return "DescribeNetworkInterfaces";
     }
 

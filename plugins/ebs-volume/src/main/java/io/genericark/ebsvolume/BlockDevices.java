@@ -2,7 +2,7 @@ package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.ebsvolume.Seen.Disk;
+import io.genericark.ebsvolume.ObservedVolume.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.genericark.ebsvolume;
 
-import io.genericark.ebsvolume.Seen.Attachment;
-import io.genericark.ebsvolume.Seen.Phase;
-import io.genericark.ebsvolume.Seen.Volume;
+import io.genericark.ebsvolume.ObservedVolume.Attachment;
+import io.genericark.ebsvolume.ObservedVolume.Phase;
+import io.genericark.ebsvolume.ObservedVolume.Volume;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Duration;
 import java.util.Map;

@@ -15,8 +15,8 @@ import io.genericark.aws.Parallel;
 import io.genericark.aws.Pause;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
-import io.genericark.aws.Rehearsal;
-import io.genericark.ebsvolume.Seen.Disk;
+import io.genericark.aws.WarmUpClients;
+import io.genericark.ebsvolume.ObservedVolume.Disk;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,14 +33,15 @@ import org.pf4j.Extension;
  * no release step: an attached volume that nothing uses is harmless, and the next node detaches it.
  */
 @Extension
-public final class EbsVolumeKit extends ReconcilingKit<Seen, VolumeChange> implements Preflight, StandbyCheck {
+public final class EbsVolumeKit extends ReconcilingKit<ObservedVolume, VolumeChange>
+        implements Preflight, StandbyCheck {
 
     /** A restore may have to wait until fencing has stopped the former owner's instance. */
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ebs-volume",
             "0.1.0",
             "Attaches an EBS volume to this node's instance, within one availability zone.",
-            Settings.SPECS,
+            VolumeSettings.SPECS,
             new ActionTimeouts(
                     Duration.ofMinutes(5), Duration.ofSeconds(20), Duration.ofSeconds(10), Duration.ofMinutes(2)));
 
@@ -79,7 +80,7 @@ public final class EbsVolumeKit extends ReconcilingKit<Seen, VolumeChange> imple
         }
         try {
             Parallel.call(ctx.timeLeft().dividedBy(2), "the call to AWS", () -> {
-                release(ctx, (wanted, seen) -> new VolumePlan(Settings.of(wanted), seen).remove());
+                release(ctx, (wanted, observed) -> new VolumePlan(VolumeSettings.of(wanted), observed).remove());
                 return volume;
             });
         } catch (KitException e) {
@@ -100,11 +101,11 @@ public final class EbsVolumeKit extends ReconcilingKit<Seen, VolumeChange> imple
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, seen -> {
-            Settings settings = Settings.of(ctx.parameters());
-            VolumeApi trial =
-                    new VolumeApi(node.ec2Trial(settings.node(), seen.region(), Optional.empty(), CallBounds.of(ctx)));
-            return new VolumeExamination(settings, seen, trial).findings(ctx.timeLeft());
+        return examine(ctx, observed -> {
+            VolumeSettings settings = VolumeSettings.of(ctx.parameters());
+            VolumeApi trial = new VolumeApi(
+                    node.ec2Trial(settings.node(), observed.region(), Optional.empty(), CallBounds.of(ctx)));
+            return new VolumeExamination(settings, observed, trial).findings(ctx.timeLeft());
         });
     }
 
@@ -114,38 +115,39 @@ public final class EbsVolumeKit extends ReconcilingKit<Seen, VolumeChange> imple
     }
 
     @Override
-    protected void rehearse(Rehearsal aws) throws KitException {
-        VolumeRehearsal.run(aws);
+    protected void warmUp(WarmUpClients aws) throws KitException {
+        VolumeWarmUp.run(aws);
         node.warmUp();
     }
 
     @Override
-    protected Seen observe(KitContext ctx) throws KitException {
+    protected ObservedVolume observe(KitContext ctx) throws KitException {
         return read(ctx, _ -> true);
     }
 
     /** One call while the volume is here. */
     @Override
-    protected Seen glance(KitContext ctx) throws KitException {
-        return read(ctx, seen -> seen.here().isEmpty());
+    protected ObservedVolume glance(KitContext ctx) throws KitException {
+        return read(ctx, observed -> observed.here().isEmpty());
     }
 
-    private Seen read(KitContext ctx, Predicate<Seen> needsInstances) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+    private ObservedVolume read(KitContext ctx, Predicate<ObservedVolume> needsInstances) throws KitException {
+        VolumeSettings settings = VolumeSettings.of(ctx.parameters());
         InstanceIdentity own = node.identity(settings.node());
         String region = node.region(settings.node());
         VolumeApi api = api(ctx, region);
-        Seen.Volume volume = api.volume(settings.volume());
-        Seen seen = new Seen(region, own, volume, Map.of(), devices.find(volume.id()), detachments.elapsed(volume));
+        ObservedVolume.Volume volume = api.volume(settings.volume());
+        ObservedVolume observed = new ObservedVolume(
+                region, own, volume, Map.of(), devices.find(volume.id()), detachments.elapsed(volume));
         List<String> ids = Stream.concat(Stream.of(own.instance()), settings.instances().stream())
                 .distinct()
                 .toList();
-        return needsInstances.test(seen) ? seen.with(api.instances(ids)) : seen;
+        return needsInstances.test(observed) ? observed.with(api.instances(ids)) : observed;
     }
 
     @Override
-    protected Reconciliation<VolumeChange> plan(Parameters wanted, Seen seen) throws KitException {
-        return new VolumePlan(Settings.of(wanted), seen).restore();
+    protected Reconciliation<VolumeChange> plan(Parameters wanted, ObservedVolume observed) throws KitException {
+        return new VolumePlan(VolumeSettings.of(wanted), observed).restore();
     }
 
     @Override
@@ -170,6 +172,6 @@ public final class EbsVolumeKit extends ReconcilingKit<Seen, VolumeChange> imple
     }
 
     private VolumeApi api(KitContext ctx, String region) throws KitException {
-        return new VolumeApi(node.ec2(Settings.of(ctx.parameters()).node(), region, CallBounds.of(ctx)));
+        return new VolumeApi(node.ec2(VolumeSettings.of(ctx.parameters()).node(), region, CallBounds.of(ctx)));
     }
 }

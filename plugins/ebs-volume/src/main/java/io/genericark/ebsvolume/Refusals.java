@@ -2,9 +2,9 @@ package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.ebsvolume.Seen.Attachment;
-import io.genericark.ebsvolume.Seen.Disk;
-import io.genericark.ebsvolume.Seen.Instance;
+import io.genericark.ebsvolume.ObservedVolume.Attachment;
+import io.genericark.ebsvolume.ObservedVolume.Disk;
+import io.genericark.ebsvolume.ObservedVolume.Instance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What keeps a volume from being attached to this node, and what to do about it. Pure. */
-record Refusals(Settings wanted, Seen seen) {
+record Refusals(VolumeSettings wanted, ObservedVolume seen) {
 
     static final String ACROSS_ZONES =
             "for nodes in several zones, give each its own volume and replicate them with the"
@@ -22,7 +22,7 @@ record Refusals(Settings wanted, Seen seen) {
 
     /** Why the kit does not manage this volume on this node, wherever it is attached. */
     Optional<KitException> unsuitable() {
-        Seen.Volume volume = seen.volume();
+        ObservedVolume.Volume volume = seen.volume();
         if (!volume.zone().equals(seen.own().zone())) {
             return refusal(
                     "it is in " + volume.zone() + " and this node is in "

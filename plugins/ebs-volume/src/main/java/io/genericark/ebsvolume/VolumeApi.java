@@ -4,7 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.AwsCall;
 import io.genericark.aws.Ec2Calls;
-import io.genericark.ebsvolume.Seen.Phase;
+import io.genericark.ebsvolume.ObservedVolume.Phase;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Instant;
 import java.util.Collection;
@@ -28,7 +28,7 @@ record VolumeApi(Ec2Calls ec2) {
     static final String ATTACH = "ec2:AttachVolume";
     static final String DETACH = "ec2:DetachVolume";
 
-    Seen.Volume volume(String id) throws KitException {
+    ObservedVolume.Volume volume(String id) throws KitException {
         String unread = id + " was not read";
         return AwsCall.read("ec2:DescribeVolumes", ec2.region(), unread)
                 .run(() -> ec2.reader()
@@ -46,7 +46,7 @@ record VolumeApi(Ec2Calls ec2) {
     }
 
     /** Those of the instances that EC2 knows, by id. */
-    Map<String, Seen.Instance> instances(Collection<String> ids) throws KitException {
+    Map<String, ObservedVolume.Instance> instances(Collection<String> ids) throws KitException {
         Filter filter = Filter.builder().name("instance-id").values(ids).build();
         return AwsCall.read("ec2:DescribeInstances", ec2.region(), "the nodes' instances were not read")
                 .run(() -> ec2.reader()
@@ -90,8 +90,8 @@ record VolumeApi(Ec2Calls ec2) {
                                 .overrideConfiguration(ec2.bounds().write())));
     }
 
-    private static Seen.Volume seen(Volume it) {
-        return new Seen.Volume(
+    private static ObservedVolume.Volume seen(Volume it) {
+        return new ObservedVolume.Volume(
                 it.volumeId(),
                 it.availabilityZone(),
                 it.stateAsString(),
@@ -104,8 +104,8 @@ record VolumeApi(Ec2Calls ec2) {
     }
 
     /** An attachment to a resource of an AWS service, such as a Fargate task, names no instance and no device. */
-    private static Seen.Attachment seen(VolumeAttachment it) {
-        return new Seen.Attachment(
+    private static ObservedVolume.Attachment seen(VolumeAttachment it) {
+        return new ObservedVolume.Attachment(
                 Objects.requireNonNullElse(it.instanceId(), "an AWS service"),
                 Objects.requireNonNullElse(it.device(), ""),
                 Objects.requireNonNullElse(it.attachTime(), Instant.EPOCH),
@@ -117,8 +117,8 @@ record VolumeApi(Ec2Calls ec2) {
                 Boolean.TRUE.equals(it.deleteOnTermination()));
     }
 
-    private static Seen.Instance seen(Instance it) {
-        return new Seen.Instance(
+    private static ObservedVolume.Instance seen(Instance it) {
+        return new ObservedVolume.Instance(
                 it.placement().availabilityZone(),
                 it.state().nameAsString(),
                 Objects.requireNonNullElse(it.rootDeviceName(), "none"),

@@ -5,8 +5,8 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change;
 import io.genericark.aws.Wait;
-import io.genericark.ebsvolume.Seen.Attachment;
-import io.genericark.ebsvolume.Seen.Volume;
+import io.genericark.ebsvolume.ObservedVolume.Attachment;
+import io.genericark.ebsvolume.ObservedVolume.Volume;
 
 /** One step of a plan of this kit. An action writes each target once, so each write has its own. */
 sealed interface VolumeChange extends Change {

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param trial the calls as dry runs
  */
-record VolumeExamination(Settings wanted, Seen seen, VolumeApi trial) {
+record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi trial) {
 
     /** All findings; blocks for this time at most. */
     List<Finding> findings(Duration timeLeft) throws KitException {
@@ -46,7 +46,7 @@ record VolumeExamination(Settings wanted, Seen seen, VolumeApi trial) {
     }
 
     private Optional<Finding> unfit(String id) {
-        Optional<Seen.Instance> instance =
+        Optional<ObservedVolume.Instance> instance =
                 seen.instance(id).filter(it -> !it.state().equals("terminated"));
         if (instance.isEmpty()) {
             return Optional.of(new Finding(
@@ -55,7 +55,7 @@ record VolumeExamination(Settings wanted, Seen seen, VolumeApi trial) {
                     "it is terminated, or does not exist in " + seen.region(),
                     "set the parameter instances to those that the nodes have now"));
         }
-        return instance.map(Seen.Instance::zone)
+        return instance.map(ObservedVolume.Instance::zone)
                 .filter(zone -> !zone.equals(seen.volume().zone()))
                 .map(zone -> new Finding(
                         Severity.WARNING,

@@ -3,10 +3,10 @@ package io.genericark.ebsvolume;
 import io.genericark.api.KitException;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
-import io.genericark.ebsvolume.Seen.Attachment;
-import io.genericark.ebsvolume.Seen.Disk;
-import io.genericark.ebsvolume.Seen.Instance;
-import io.genericark.ebsvolume.Seen.Phase;
+import io.genericark.ebsvolume.ObservedVolume.Attachment;
+import io.genericark.ebsvolume.ObservedVolume.Disk;
+import io.genericark.ebsvolume.ObservedVolume.Instance;
+import io.genericark.ebsvolume.ObservedVolume.Phase;
 import io.genericark.ebsvolume.VolumeChange.Attach;
 import io.genericark.ebsvolume.VolumeChange.Detach;
 import io.genericark.ebsvolume.VolumeChange.Force;
@@ -37,16 +37,16 @@ final class VolumePlan {
     /** AWS calls force a last resort, so even a stopped instance gets this time for a normal detachment. */
     private static final Duration FORCE_STOPPED_AFTER = Duration.ofSeconds(10);
 
-    private final Settings wanted;
-    private final Seen seen;
+    private final VolumeSettings wanted;
+    private final ObservedVolume observed;
     private final String volume;
     private final Refusals refusals;
 
-    VolumePlan(Settings wanted, Seen seen) {
+    VolumePlan(VolumeSettings wanted, ObservedVolume observed) {
         this.wanted = wanted;
-        this.seen = seen;
+        this.observed = observed;
         this.volume = wanted.volume();
-        this.refusals = new Refusals(wanted, seen);
+        this.refusals = new Refusals(wanted, observed);
     }
 
     Reconciliation<VolumeChange> restore() {
@@ -58,11 +58,11 @@ final class VolumePlan {
         if (unsuitable.isPresent()) {
             return Reconciliation.impossible(ServiceState.OUT_OF_SERVICE, unsuitable.get());
         }
-        Optional<Attachment> here = seen.here();
+        Optional<Attachment> here = observed.here();
         if (here.isPresent() && here.get().phase() != Phase.DETACHING) {
             return arriving(here.get());
         }
-        if (seen.disk() instanceof Disk.InUse(String uses)) {
+        if (observed.disk() instanceof Disk.InUse(String uses)) {
             // Without an attachment, EC2 and the kernel disagree, and EC2's answer may be an old one.
             return Reconciliation.impossible(
                     here.isPresent() ? ServiceState.OUT_OF_SERVICE : ServiceState.UNKNOWN, refusals.stillUsed(uses));
@@ -73,9 +73,9 @@ final class VolumePlan {
 
     private Reconciliation<VolumeChange> arriving(Attachment here) {
         if (here.phase() == Phase.ATTACHING) {
-            return seen.disk() instanceof Disk.InUse ? inService() : pending(List.of(attached(), device()));
+            return observed.disk() instanceof Disk.InUse ? inService() : pending(List.of(attached(), device()));
         }
-        return seen.disk() instanceof Disk.Absent ? pending(List.of(device())) : inService();
+        return observed.disk() instanceof Disk.Absent ? pending(List.of(device())) : inService();
     }
 
     private Reconciliation<VolumeChange> move() {
@@ -84,15 +84,16 @@ final class VolumePlan {
             return Reconciliation.impossible(ServiceState.OUT_OF_SERVICE, refusals.noDeviceName());
         }
         List<VolumeChange> steps = new ArrayList<>();
-        for (Attachment attachment : seen.volume().attachments()) {
+        for (Attachment attachment : observed.volume().attachments()) {
             if (attachment.phase() != Phase.DETACHING) {
-                steps.add(new Detach(seen.region(), volume, attachment, Force.NO));
+                steps.add(new Detach(observed.region(), volume, attachment, Force.NO));
             } else if (mayForce(attachment)) {
-                steps.add(new Detach(seen.region(), volume, attachment, Force.YES));
+                steps.add(new Detach(observed.region(), volume, attachment, Force.YES));
             }
             steps.add(detached(attachment));
         }
-        steps.add(new Attach(seen.region(), seen.volume(), seen.own().instance(), deviceName.get()));
+        steps.add(
+                new Attach(observed.region(), observed.volume(), observed.own().instance(), deviceName.get()));
         steps.add(attached());
         steps.add(device());
         return pending(steps);
@@ -101,16 +102,16 @@ final class VolumePlan {
     /** Never from this instance: after a forced detachment, it may be unable to attach the volume until it reboots. */
     private boolean mayForce(Attachment attachment) {
         boolean off =
-                seen.instance(attachment.instance()).filter(Instance::isOff).isPresent();
+                observed.instance(attachment.instance()).filter(Instance::isOff).isPresent();
         return !isOwn(attachment)
                 && (off ? Optional.of(FORCE_STOPPED_AFTER) : wanted.forceAfter())
-                        .flatMap(limit -> seen.detaching().filter(time -> time.compareTo(limit) >= 0))
+                        .flatMap(limit -> observed.detaching().filter(time -> time.compareTo(limit) >= 0))
                         .isPresent();
     }
 
     private Transition detached(Attachment from) {
         String instance = from.instance();
-        String state = seen.instance(instance).map(Instance::state).orElse("unknown to EC2");
+        String state = observed.instance(instance).map(Instance::state).orElse("unknown to EC2");
         return waitUntil(
                 "it is detached from " + instance,
                 volume + " is still detaching from " + instance + ", which is " + state,
@@ -123,7 +124,7 @@ final class VolumePlan {
     private Transition attached() {
         return waitUntil(
                 "it is attached",
-                volume + " is still attaching to this node's " + seen.own().instance(),
+                volume + " is still attaching to this node's " + observed.own().instance(),
                 "set the parameter device-name to another name, or reboot this node: a forced detachment can leave a"
                         + " name blocked");
     }
@@ -136,11 +137,11 @@ final class VolumePlan {
     }
 
     private Transition waitUntil(String until, String why, String next) {
-        return new Transition(seen.region(), volume, until, why, next);
+        return new Transition(observed.region(), volume, until, why, next);
     }
 
     private boolean isOwn(Attachment attachment) {
-        return attachment.instance().equals(seen.own().instance());
+        return attachment.instance().equals(observed.own().instance());
     }
 
     private static Reconciliation<VolumeChange> pending(List<VolumeChange> steps) {
@@ -153,11 +154,12 @@ final class VolumePlan {
 
     private List<String> remarks() {
         List<String> remarks = new ArrayList<>();
-        if (!wanted.instances().contains(seen.own().instance())) {
-            remarks.add("this node's " + seen.own().instance() + " is not in the parameter instances, so no other node"
-                    + " can take " + volume + " from it after a failure. Next: add it");
+        if (!wanted.instances().contains(observed.own().instance())) {
+            remarks.add(
+                    "this node's " + observed.own().instance() + " is not in the parameter instances, so no other node"
+                            + " can take " + volume + " from it after a failure. Next: add it");
         }
-        for (Attachment it : seen.volume().attachments()) {
+        for (Attachment it : observed.volume().attachments()) {
             if (it.deleteOnTermination()) {
                 remarks.add(volume + " is deleted when " + it.instance() + " is terminated. Next: `aws ec2"
                         + " modify-instance-attribute --instance-id " + it.instance() + " --block-device-mappings"
@@ -169,11 +171,11 @@ final class VolumePlan {
 
     /** Starts the detachment from this instance; the next restore waits for its end. A volume that the kit refuses stays. */
     List<VolumeChange> remove() {
-        return seen
+        return observed
                 .here()
                 .filter(it ->
                         it.phase() != Phase.DETACHING && refusals.unsuitable().isEmpty())
-                .<VolumeChange>map(it -> new Detach(seen.region(), volume, it, Force.NO))
+                .<VolumeChange>map(it -> new Detach(observed.region(), volume, it, Force.NO))
                 .stream()
                 .toList();
     }

@@ -5,10 +5,10 @@
  *
  * <ul>
  *   <li>{@link io.genericark.ebsvolume.EbsVolumeKit}: the kit.
- *   <li>{@code Settings}: the parameters. {@code Seen}: the observed state. {@code VolumeChange}: the steps of a plan.
+ *   <li>{@code VolumeSettings}: the parameters. {@code ObservedVolume}: the observed state. {@code VolumeChange}: the steps of a plan.
  *   <li>{@code VolumePlan}: plans the steps; {@code Refusals}: what prevents them; both pure.
  *   <li>{@code VolumeExamination}: what a preflight checks in addition.
- *   <li>{@code VolumeApi}: the EC2 calls, the only class here that uses the AWS SDK. {@code VolumeRehearsal}: their warm-up.
+ *   <li>{@code VolumeApi}: the EC2 calls, the only class here that uses the AWS SDK. {@code VolumeWarmUp}: their warm-up.
  *   <li>{@code BlockDevices}: the volume in this node's operating system. {@code DetachmentClock}: how long a detachment has taken.
  * </ul>
  */

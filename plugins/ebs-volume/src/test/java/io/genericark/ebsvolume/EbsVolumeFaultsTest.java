@@ -55,7 +55,7 @@ final class EbsVolumeFaultsTest extends FaultsContract {
     }
 
     @Override
-    protected String look() {
+    protected String readAction() {
         return "DescribeVolumes";
     }
 

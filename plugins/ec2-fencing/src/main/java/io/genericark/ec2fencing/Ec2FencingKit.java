@@ -40,10 +40,10 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
             "ec2-fencing",
             "0.1.0",
             "Stops the EC2 instance of a lost node. For: ark cluster set fencing.",
-            Settings.SPECS,
+            Ec2FencingSettings.SPECS,
             ActionTimeouts.DEFAULT);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
     private static final int ANSWERS = 2;
 
     private final AwsNode node;
@@ -78,7 +78,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
 
     @Override
     public void fence(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        Ec2FencingSettings settings = Ec2FencingSettings.of(ctx.parameters());
         InstanceApi api = api(ctx, settings);
         Optional<String> own = own(settings);
         if (own.equals(Optional.of(settings.instance()))) {
@@ -88,7 +88,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
                     "it is the instance of " + ctx.node() + ", not of " + ctx.id(),
                     "ark cluster set fencing ec2-fencing " + ctx.id() + "/instance-id=i-...");
         }
-        InstanceStateName state = seen(api, settings).state();
+        InstanceStateName state = observed(api, settings).state();
         if (state != InstanceStateName.TERMINATED && state != InstanceStateName.SHUTTING_DOWN) {
             ctx.gate().check();
             ctx.log().info("stopping {}, which is {}", settings.instance(), state);
@@ -98,7 +98,8 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
     }
 
     /** An empty answer shows nothing: the region, the id or the permissions may be wrong. */
-    private static InstanceApi.Seen seen(InstanceApi api, Settings settings) throws KitException {
+    private static InstanceApi.ObservedInstance observed(InstanceApi api, Ec2FencingSettings settings)
+            throws KitException {
         return api.find()
                 .orElseThrow(() -> new KitException(
                         Kind.DENIED,
@@ -107,12 +108,12 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
                         "correct the parameters instance-id and region: ark cluster set fencing ec2-fencing ..."));
     }
 
-    private void await(KitContext ctx, InstanceApi api, Settings settings) throws KitException {
+    private void await(KitContext ctx, InstanceApi api, Ec2FencingSettings settings) throws KitException {
         int answers = 0;
         String last = "unknown";
-        while (ctx.timeLeft().compareTo(BETWEEN_LOOKS) > 0) {
+        while (ctx.timeLeft().compareTo(BETWEEN_CHECKS) > 0) {
             try {
-                InstanceStateName state = seen(api, settings).state();
+                InstanceStateName state = observed(api, settings).state();
                 last = String.valueOf(state);
                 answers = state == InstanceStateName.STOPPED || state == InstanceStateName.TERMINATED ? answers + 1 : 0;
             } catch (KitException e) {
@@ -130,9 +131,9 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
                 Kind.INDETERMINATE, settings.instance() + " is not yet off", "EC2 says that it is " + last, "");
     }
 
-    private void sleep(Settings settings) throws KitException {
+    private void sleep(Ec2FencingSettings settings) throws KitException {
         try {
-            pause.sleep(BETWEEN_LOOKS);
+            pause.sleep(BETWEEN_CHECKS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KitException(
@@ -144,7 +145,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
 
     @Override
     public List<Finding> fenceCheck(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        Ec2FencingSettings settings = Ec2FencingSettings.of(ctx.parameters());
         String instance = settings.instance();
         Optional<String> own = own(settings);
         boolean isOwn = own.equals(Optional.of(instance));
@@ -164,7 +165,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
         }
         InstanceApi api = api(ctx, settings);
         List<Finding> findings = new ArrayList<>();
-        if (seen(api, settings).rootDevice() == DeviceType.INSTANCE_STORE) {
+        if (observed(api, settings).rootDevice() == DeviceType.INSTANCE_STORE) {
             findings.add(new Finding(
                     Severity.ERROR,
                     instance,
@@ -197,13 +198,13 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
         }
     }
 
-    private InstanceApi api(KitContext ctx, Settings settings) throws KitException {
+    private InstanceApi api(KitContext ctx, Ec2FencingSettings settings) throws KitException {
         String region = node.region(settings.node());
         return new InstanceApi(node.ec2(settings.node(), region, CallBounds.ofCluster(ctx)), settings.instance());
     }
 
     /** The instance on which this runs; empty if the metadata service does not answer, as outside of EC2. */
-    private Optional<String> own(Settings settings) {
+    private Optional<String> own(Ec2FencingSettings settings) {
         try {
             return Optional.of(node.identity(settings.node()).instance());
         } catch (KitException e) {

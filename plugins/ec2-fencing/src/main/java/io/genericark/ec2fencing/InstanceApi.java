@@ -15,10 +15,10 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 record InstanceApi(Ec2Calls ec2, String instance) {
 
     /** What EC2 says about the instance. */
-    record Seen(InstanceStateName state, DeviceType rootDevice) {}
+    record ObservedInstance(InstanceStateName state, DeviceType rootDevice) {}
 
     /** Empty if EC2 knows no such instance in the region, or does not show it to this caller. */
-    Optional<Seen> find() throws KitException {
+    Optional<ObservedInstance> find() throws KitException {
         return AwsCall.read("ec2:DescribeInstances", ec2.region(), "the state of " + instance + " was not read")
                 .run(() -> ec2
                         .reader()
@@ -29,11 +29,11 @@ record InstanceApi(Ec2Calls ec2, String instance) {
                         .stream()
                         .flatMap(reservation -> reservation.instances().stream())
                         .findFirst()
-                        .map(InstanceApi::seen));
+                        .map(InstanceApi::observed));
     }
 
-    private static Seen seen(Instance it) {
-        return new Seen(
+    private static ObservedInstance observed(Instance it) {
+        return new ObservedInstance(
                 state(it.state()), Optional.ofNullable(it.rootDeviceType()).orElse(DeviceType.EBS));
     }
 
@@ -44,13 +44,13 @@ record InstanceApi(Ec2Calls ec2, String instance) {
     }
 
     /** Asks EC2 to stop the instance; sent once. Returns its state after that, as far as EC2 says it. */
-    InstanceStateName stop(Settings.Shutdown shutdown) throws KitException {
+    InstanceStateName stop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
         return AwsCall.write("ec2:StopInstances", ec2.region(), instance + " was not stopped")
                 .run(() -> ec2
                         .writer()
                         .stopInstances(request -> request.instanceIds(instance)
                                 .force(true)
-                                .skipOsShutdown(shutdown == Settings.Shutdown.HARD)
+                                .skipOsShutdown(shutdown == Ec2FencingSettings.Shutdown.HARD)
                                 .overrideConfiguration(ec2.bounds().write()))
                         .stoppingInstances()
                         .stream()

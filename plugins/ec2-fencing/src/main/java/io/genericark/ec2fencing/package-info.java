@@ -3,7 +3,7 @@
  *
  * <ul>
  *   <li>{@link io.genericark.ec2fencing.Ec2FencingKit}: the kit; read it first.
- *   <li>{@code Settings}: the parameters.
+ *   <li>{@code Ec2FencingSettings}: the parameters.
  *   <li>{@code InstanceApi}: the three API calls, the only class here that uses the AWS SDK.
  * </ul>
  */

@@ -11,7 +11,8 @@ sealed interface RouteChange extends Change {
     String region();
 
     /** Points an existing route of the VIP to another interface. */
-    record ReplaceRoute(String region, TableId table, CidrBlock vip, Seen.Route from, EniId to) implements RouteChange {
+    record ReplaceRoute(String region, TableId table, CidrBlock vip, ObservedRoutes.Route from, EniId to)
+            implements RouteChange {
         @Override
         public Step step() {
             return new Step(

@@ -5,9 +5,9 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.aws.CidrBlock;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
-import io.genericark.routetable.Seen.Interface;
-import io.genericark.routetable.Seen.SourceDestCheck;
-import io.genericark.routetable.Settings.Check;
+import io.genericark.routetable.ObservedRoutes.Interface;
+import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
+import io.genericark.routetable.RouteTableSettings.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,21 +23,21 @@ final class RoutePlan {
 
     private RoutePlan() {}
 
-    static Reconciliation<RouteChange> of(Settings wanted, Seen seen) {
-        Optional<KitException> absent = absent(wanted, seen);
-        boolean none = seen.tables().stream().noneMatch(wanted.tables()::includes);
-        Optional<KitException> impossible = unusable(seen).or(() -> absent.filter(it -> none));
+    static Reconciliation<RouteChange> of(RouteTableSettings wanted, ObservedRoutes observed) {
+        Optional<KitException> absent = absent(wanted, observed);
+        boolean none = observed.tables().stream().noneMatch(wanted.tables()::includes);
+        Optional<KitException> impossible = unusable(observed).or(() -> absent.filter(it -> none));
         if (impossible.isPresent()) {
             return Reconciliation.impossible(ServiceState.OUT_OF_SERVICE, impossible.get());
         }
-        Reconciliation<RouteChange> plan = accepted(wanted, seen, ofVips(wanted, seen));
+        Reconciliation<RouteChange> plan = accepted(wanted, observed, ofVips(wanted, observed));
         return absent.map(it -> plan.with(List.of(it.why() + ". Next: " + it.next())))
                 .orElse(plan);
     }
 
-    private static Reconciliation<RouteChange> ofVips(Settings wanted, Seen seen) {
+    private static Reconciliation<RouteChange> ofVips(RouteTableSettings wanted, ObservedRoutes observed) {
         List<Reconciliation<RouteChange>> plans =
-                wanted.vips().stream().map(vip -> ofVip(wanted, seen, vip)).toList();
+                wanted.vips().stream().map(vip -> ofVip(wanted, observed, vip)).toList();
         boolean leads = plans.stream().anyMatch(RoutePlan::leads);
         List<KitException> obstacles = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
@@ -58,11 +58,12 @@ final class RoutePlan {
                 remarks);
     }
 
-    private static Reconciliation<RouteChange> ofVip(Settings wanted, Seen seen, CidrBlock vip) {
-        Optional<KitException> obstacle = within(vip, seen);
+    private static Reconciliation<RouteChange> ofVip(
+            RouteTableSettings wanted, ObservedRoutes observed, CidrBlock vip) {
+        Optional<KitException> obstacle = within(vip, observed);
         return obstacle.isPresent()
                 ? Reconciliation.impossible(ServiceState.OUT_OF_SERVICE, obstacle.get())
-                : VipPlan.of(wanted, seen, vip);
+                : VipPlan.of(wanted, observed, vip);
     }
 
     private static boolean leads(Reconciliation<RouteChange> vip) {
@@ -81,22 +82,22 @@ final class RoutePlan {
 
     /** The same, with what the interface needs to accept packets to a VIP. Until then AWS drops them all. */
     private static Reconciliation<RouteChange> accepted(
-            Settings wanted, Seen seen, Reconciliation<RouteChange> routes) {
-        if (!leads(routes) || seen.own().sourceDestCheck() == SourceDestCheck.OFF) {
+            RouteTableSettings wanted, ObservedRoutes observed, Reconciliation<RouteChange> routes) {
+        if (!leads(routes) || observed.own().sourceDestCheck() == SourceDestCheck.OFF) {
             return routes;
         }
         if (wanted.check() == Check.KEEP) {
-            return routes.with(List.of(kept(seen.own())));
+            return routes.with(List.of(kept(observed.own())));
         }
         List<RouteChange> changes = new ArrayList<>(routes.changes());
         changes.add(new RouteChange.SwitchOffSourceDestCheck(
-                seen.region(), seen.own().id()));
+                observed.region(), observed.own().id()));
         return new Reconciliation<>(ServiceState.OUT_OF_SERVICE, changes, routes.obstacles(), routes.remarks());
     }
 
     /** Routes to such an interface would be blackholes. */
-    private static Optional<KitException> unusable(Seen seen) {
-        Interface own = seen.own();
+    private static Optional<KitException> unusable(ObservedRoutes observed) {
+        Interface own = observed.own();
         return switch (own.attachment()) {
             case ATTACHED -> Optional.empty();
             case DETACHED ->
@@ -109,30 +110,30 @@ final class RoutePlan {
                 Optional.of(new KitException(
                         Kind.BROKEN,
                         "no VIP can be routed to this node",
-                        "its " + own.id() + " does not exist in " + seen.region(),
+                        "its " + own.id() + " does not exist in " + observed.region(),
                         "correct the parameters eni and region"));
         };
     }
 
-    private static Optional<KitException> within(CidrBlock vip, Seen seen) {
-        return seen.vpcBlocks().stream()
+    private static Optional<KitException> within(CidrBlock vip, ObservedRoutes observed) {
+        return observed.vpcBlocks().stream()
                 .filter(block -> block.contains(vip))
                 .findFirst()
                 .map(block -> VipPlan.refusal(
                         vip,
-                        "it is within " + block + " of VPC " + seen.own().vpc()
+                        "it is within " + block + " of VPC " + observed.own().vpc()
                                 + ", where the VPC's local route applies, not the route tables",
                         "choose a VIP outside the VPC's CIDR blocks"));
     }
 
     /** What the parameter tables names and the VPC does not have, such as a table that was deleted. */
-    private static Optional<KitException> absent(Settings wanted, Seen seen) {
-        List<String> unknown = wanted.tables().unknownAmong(seen.tables());
+    private static Optional<KitException> absent(RouteTableSettings wanted, ObservedRoutes observed) {
+        List<String> unknown = wanted.tables().unknownAmong(observed.tables());
         return unknown.isEmpty()
                 ? Optional.empty()
                 : Optional.of(VipPlan.refusal(
                         wanted.vips().getFirst(),
-                        "VPC " + seen.own().vpc() + " has no route table " + String.join(", ", unknown),
+                        "VPC " + observed.own().vpc() + " has no route table " + String.join(", ", unknown),
                         "correct the parameter tables"));
     }
 

@@ -20,7 +20,7 @@ import io.genericark.aws.Parallel;
 import io.genericark.aws.Pause;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
-import io.genericark.aws.Rehearsal;
+import io.genericark.aws.WarmUpClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ import org.pf4j.Extension;
  * could be replaced.
  */
 @Extension
-public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> implements Traceable, Preflight {
+public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteChange> implements Traceable, Preflight {
 
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
@@ -42,7 +42,7 @@ public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> imple
             "ec2-routetable",
             "0.1.0",
             "Routes VIPs to this node, using the route tables of a VPC.",
-            Settings.SPECS,
+            RouteTableSettings.SPECS,
             TIMEOUTS);
 
     private final AwsNode node;
@@ -73,38 +73,38 @@ public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> imple
 
     @Override
     public List<Trace> trace(KitContext ctx) throws KitException {
-        List<CidrBlock> vips = Settings.of(ctx.parameters()).vips();
+        List<CidrBlock> vips = RouteTableSettings.of(ctx.parameters()).vips();
         return RouteTrace.of(vips, Parallel.call(ctx.timeLeft(), "the trace", () -> observe(ctx)));
     }
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, seen -> dryRuns(ctx, seen));
+        return examine(ctx, observed -> dryRuns(ctx, observed));
     }
 
     @Override
     public List<Finding> deepPreflight(KitContext ctx) throws KitException {
-        List<CidrBlock> vips = Settings.of(ctx.parameters()).vips();
+        List<CidrBlock> vips = RouteTableSettings.of(ctx.parameters()).vips();
         return examineWithoutRemarks(
                 ctx,
-                seen -> Stream.concat(dryRuns(ctx, seen).stream(), RouteTrace.unrouted(vips, seen).stream())
+                observed -> Stream.concat(dryRuns(ctx, observed).stream(), RouteTrace.unrouted(vips, observed).stream())
                         .toList());
     }
 
-    private List<Finding> dryRuns(KitContext ctx, Seen seen) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
-        VpcApi trial = trial(ctx, settings, seen.region());
-        List<DryRuns.Attempt> attempts = RouteTrial.writes(settings, seen).stream()
+    private List<Finding> dryRuns(KitContext ctx, ObservedRoutes observed) throws KitException {
+        RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
+        VpcApi trial = trial(ctx, settings, observed.region());
+        List<DryRuns.Attempt> attempts = RouteTrial.writes(settings, observed).stream()
                 .map(write -> new DryRuns.Attempt(
-                        RouteTrial.name(settings, write), whenRefused(write, seen), () -> make(trial, write)))
+                        RouteTrial.name(settings, write), whenRefused(write, observed), () -> make(trial, write)))
                 .toList();
         return DryRuns.of(ctx.timeLeft(), attempts);
     }
 
     /** If the check is off already, a refusal only matters if it is switched on later. */
-    private static Severity whenRefused(RouteChange write, Seen seen) {
+    private static Severity whenRefused(RouteChange write, ObservedRoutes observed) {
         return write instanceof RouteChange.SwitchOffSourceDestCheck
-                        && seen.own().sourceDestCheck() == Seen.SourceDestCheck.OFF
+                        && observed.own().sourceDestCheck() == ObservedRoutes.SourceDestCheck.OFF
                 ? Severity.WARNING
                 : Severity.ERROR;
     }
@@ -115,42 +115,42 @@ public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> imple
     }
 
     @Override
-    protected void rehearse(Rehearsal aws) throws KitException {
-        RouteRehearsal.run(aws);
+    protected void warmUp(WarmUpClients aws) throws KitException {
+        RouteWarmUp.run(aws);
         node.warmUp();
     }
 
     @Override
-    protected Seen observe(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+    protected ObservedRoutes observe(KitContext ctx) throws KitException {
+        RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
         EniId eni = node.eni(settings.node());
         String region = node.region(settings.node());
         VpcApi api = api(ctx, settings, region);
-        Seen.Interface own = api.networkInterface(eni);
-        if (own.attachment() == Seen.Attachment.GONE) {
+        ObservedRoutes.Interface own = api.networkInterface(eni);
+        if (own.attachment() == ObservedRoutes.Attachment.GONE) {
             checkRegion(settings, own, region);
-            return new Seen(region, own, List.of(), List.of());
+            return new ObservedRoutes(region, own, List.of(), List.of());
         }
         checkVpc(settings, own);
-        Seen seen = new Seen(region, own, api.blocks(own.vpc()), api.tables(own.vpc()));
-        return seen.without(known.lost(ctx.tag(), settings, seen.routes(settings.vips())));
+        ObservedRoutes observed = new ObservedRoutes(region, own, api.blocks(own.vpc()), api.tables(own.vpc()));
+        return observed.without(known.lost(ctx.tag(), settings, observed.routes(settings.vips())));
     }
 
     @Override
-    protected Reconciliation<RouteChange> plan(Parameters wanted, Seen seen) throws KitException {
-        return RoutePlan.of(Settings.of(wanted), seen);
+    protected Reconciliation<RouteChange> plan(Parameters wanted, ObservedRoutes observed) throws KitException {
+        return RoutePlan.of(RouteTableSettings.of(wanted), observed);
     }
 
     @Override
     protected void awaitTurn(KitContext ctx, RouteChange change) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
         node.awaitRole(
                 settings.node(), change.region(), settings.role(), change.step().target() + " was not written");
     }
 
     @Override
     protected void apply(KitContext ctx, RouteChange change) throws KitException {
-        make(api(ctx, Settings.of(ctx.parameters()), change.region()), change);
+        make(api(ctx, RouteTableSettings.of(ctx.parameters()), change.region()), change);
     }
 
     private static void make(VpcApi api, RouteChange change) throws KitException {
@@ -161,14 +161,14 @@ public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> imple
         }
     }
 
-    private VpcApi api(KitContext ctx, Settings settings, String region) throws KitException {
+    private VpcApi api(KitContext ctx, RouteTableSettings settings, String region) throws KitException {
         CallBounds bounds = CallBounds.of(ctx);
         return new SdkVpcApi(
                 node.ec2(settings.node(), region, bounds), node.ec2(settings.node(), region, settings.role(), bounds));
     }
 
     /** The same calls as dry runs. */
-    private VpcApi trial(KitContext ctx, Settings settings, String region) throws KitException {
+    private VpcApi trial(KitContext ctx, RouteTableSettings settings, String region) throws KitException {
         CallBounds bounds = CallBounds.of(ctx);
         return new SdkVpcApi(
                 node.ec2Trial(settings.node(), region, Optional.empty(), bounds),
@@ -176,13 +176,14 @@ public final class RouteTableKit extends ReconcilingKit<Seen, RouteChange> imple
     }
 
     /** This instance's own interface exists as long as the instance runs, so the region or the endpoint must be wrong. */
-    private static void checkRegion(Settings settings, Seen.Interface own, String region) throws KitException {
+    private static void checkRegion(RouteTableSettings settings, ObservedRoutes.Interface own, String region)
+            throws KitException {
         if (settings.node().eni().isEmpty()) {
             throw Ec2Calls.lookedInTheWrongPlace(own.id(), region);
         }
     }
 
-    private static void checkVpc(Settings settings, Seen.Interface own) throws KitException {
+    private static void checkVpc(RouteTableSettings settings, ObservedRoutes.Interface own) throws KitException {
         Optional<String> given = settings.vpc();
         if (given.isPresent() && !given.get().equals(own.vpc())) {
             throw new KitException(

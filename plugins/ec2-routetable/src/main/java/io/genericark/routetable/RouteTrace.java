@@ -7,11 +7,11 @@ import io.genericark.api.Traceable.Trace;
 import io.genericark.api.Traceable.Verdict;
 import io.genericark.aws.CidrBlock;
 import io.genericark.aws.EniId;
-import io.genericark.routetable.Seen.Route;
-import io.genericark.routetable.Seen.SourceDestCheck;
-import io.genericark.routetable.Seen.State;
-import io.genericark.routetable.Seen.Table;
-import io.genericark.routetable.Seen.Target;
+import io.genericark.routetable.ObservedRoutes.Route;
+import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
+import io.genericark.routetable.ObservedRoutes.State;
+import io.genericark.routetable.ObservedRoutes.Table;
+import io.genericark.routetable.ObservedRoutes.Target;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,9 +20,9 @@ final class RouteTrace {
 
     private RouteTrace() {}
 
-    static List<Trace> of(List<CidrBlock> vips, Seen seen) {
+    static List<Trace> of(List<CidrBlock> vips, ObservedRoutes observed) {
         return vips.stream()
-                .flatMap(vip -> of(vip, seen).stream()
+                .flatMap(vip -> of(vip, observed).stream()
                         .map(trace -> vips.size() == 1
                                 ? trace
                                 : new Trace(
@@ -31,9 +31,9 @@ final class RouteTrace {
     }
 
     /** The tables whose packets to a VIP go to no network interface. A blackhole is left out: a restore replaces it. */
-    static List<Finding> unrouted(List<CidrBlock> vips, Seen seen) {
+    static List<Finding> unrouted(List<CidrBlock> vips, ObservedRoutes observed) {
         return vips.stream()
-                .flatMap(vip -> seen.tables().stream()
+                .flatMap(vip -> observed.tables().stream()
                         .filter(table -> table.longestMatch(vip)
                                 .filter(route ->
                                         route.state() == State.BLACKHOLE || route.target() instanceof Target.Eni)
@@ -41,28 +41,28 @@ final class RouteTrace {
                         .map(table -> new Finding(
                                 Preflight.Severity.WARNING,
                                 vip + " does not arrive from " + table.id(),
-                                trace(vip, seen.own(), table).reason() + "; the table serves " + table.users(),
-                                "aws ec2 " + verb(vip, table) + " --region " + seen.region() + " --route-table-id "
+                                trace(vip, observed.own(), table).reason() + "; the table serves " + table.users(),
+                                "aws ec2 " + verb(vip, table) + " --region " + observed.region() + " --route-table-id "
                                         + table.id()
                                         + (vip.isIpv6()
                                                 ? " --destination-ipv6-cidr-block "
                                                 : " --destination-cidr-block ")
-                                        + vip + " --network-interface-id " + activeInterface(vip, seen))))
+                                        + vip + " --network-interface-id " + activeInterface(vip, observed))))
                 .toList();
     }
 
     /** AWS refuses a second static route for the same destination. */
     private static String verb(CidrBlock vip, Table table) {
         return table.route(vip)
-                        .filter(route -> route.origin() == Seen.Origin.STATIC)
+                        .filter(route -> route.origin() == ObservedRoutes.Origin.STATIC)
                         .isPresent()
                 ? "replace-route"
                 : "create-route";
     }
 
     /** Where the other tables send the VIP. This node may not be the active one. */
-    private static String activeInterface(CidrBlock vip, Seen seen) {
-        List<String> targets = seen.tables().stream()
+    private static String activeInterface(CidrBlock vip, ObservedRoutes observed) {
+        List<String> targets = observed.tables().stream()
                 .flatMap(table -> table.longestMatch(vip).stream())
                 .filter(route -> route.state() != State.BLACKHOLE && route.target() instanceof Target.Eni)
                 .map(route -> route.target().toString())
@@ -71,13 +71,13 @@ final class RouteTrace {
         return targets.size() == 1 ? targets.getFirst() : "ENI-OF-THE-ACTIVE-NODE";
     }
 
-    private static List<Trace> of(CidrBlock vip, Seen seen) {
-        return seen.tables().stream()
-                .map(table -> trace(vip, seen.own(), table))
+    private static List<Trace> of(CidrBlock vip, ObservedRoutes observed) {
+        return observed.tables().stream()
+                .map(table -> trace(vip, observed.own(), table))
                 .toList();
     }
 
-    private static Trace trace(CidrBlock vip, Seen.Interface own, Table table) {
+    private static Trace trace(CidrBlock vip, ObservedRoutes.Interface own, Table table) {
         String from = table.id() + " (" + table.users() + ")";
         Optional<Route> match = table.longestMatch(vip);
         if (match.isEmpty()) {
@@ -91,7 +91,7 @@ final class RouteTrace {
         return ended(from, hop, own, route);
     }
 
-    private static Trace ended(String from, Hop hop, Seen.Interface own, Route route) {
+    private static Trace ended(String from, Hop hop, ObservedRoutes.Interface own, Route route) {
         List<Hop> hops = List.of(hop);
         if (route.state() == State.BLACKHOLE) {
             return new Trace(from, hops, Verdict.LOST, "the route is a blackhole: its target is deleted or detached");
@@ -103,7 +103,7 @@ final class RouteTrace {
         };
     }
 
-    private static Trace atInterface(String from, List<Hop> hops, Seen.Interface own, EniId eni) {
+    private static Trace atInterface(String from, List<Hop> hops, ObservedRoutes.Interface own, EniId eni) {
         if (!eni.equals(own.id())) {
             return new Trace(
                     from, hops, Verdict.REACHES_ANOTHER, "goes to " + eni + " instead of this node's " + own.id());

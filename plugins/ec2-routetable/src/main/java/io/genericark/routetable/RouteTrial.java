@@ -3,11 +3,11 @@ package io.genericark.routetable;
 import io.genericark.aws.CidrBlock;
 import io.genericark.aws.EniId;
 import io.genericark.aws.Reconciliation;
-import io.genericark.routetable.Seen.Route;
-import io.genericark.routetable.Seen.SourceDestCheck;
-import io.genericark.routetable.Seen.State;
-import io.genericark.routetable.Seen.Table;
-import io.genericark.routetable.Seen.Target;
+import io.genericark.routetable.ObservedRoutes.Route;
+import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
+import io.genericark.routetable.ObservedRoutes.State;
+import io.genericark.routetable.ObservedRoutes.Table;
+import io.genericark.routetable.ObservedRoutes.Target;
 import java.util.List;
 
 /** The writes for the dry runs: those that a restore makes if another node has the VIP. Pure. */
@@ -19,14 +19,14 @@ final class RouteTrial {
     private RouteTrial() {}
 
     /** The writes needed if every route pointed elsewhere and this node's source/dest check were on. */
-    static List<RouteChange> writes(Settings wanted, Seen seen) {
-        Seen.Interface own = new Seen.Interface(
-                seen.own().id(),
-                seen.own().vpc(),
-                seen.own().account(),
+    static List<RouteChange> writes(RouteTableSettings wanted, ObservedRoutes observed) {
+        ObservedRoutes.Interface own = new ObservedRoutes.Interface(
+                observed.own().id(),
+                observed.own().vpc(),
+                observed.own().account(),
                 SourceDestCheck.ON,
-                seen.own().attachment());
-        List<Table> tables = seen.tables().stream()
+                observed.own().attachment());
+        List<Table> tables = observed.tables().stream()
                 .map(table -> new Table(
                         table.id(),
                         table.account(),
@@ -37,7 +37,8 @@ final class RouteTrial {
                                 .map(route -> elsewhere(route, own.id()))
                                 .toList()))
                 .toList();
-        Reconciliation<RouteChange> plan = RoutePlan.of(wanted, new Seen(seen.region(), own, seen.vpcBlocks(), tables));
+        Reconciliation<RouteChange> plan =
+                RoutePlan.of(wanted, new ObservedRoutes(observed.region(), own, observed.vpcBlocks(), tables));
         return plan.changes();
     }
 
@@ -48,7 +49,7 @@ final class RouteTrial {
     }
 
     /** The action and its target, as a preflight shows them, with the VIP if there are several. */
-    static String name(Settings wanted, RouteChange write) {
+    static String name(RouteTableSettings wanted, RouteChange write) {
         return switch (write) {
             case RouteChange.ReplaceRoute route -> "ec2:ReplaceRoute in " + route.table() + suffix(wanted, route.vip());
             case RouteChange.CreateRoute route -> "ec2:CreateRoute in " + route.table() + suffix(wanted, route.vip());
@@ -56,7 +57,7 @@ final class RouteTrial {
         };
     }
 
-    private static String suffix(Settings wanted, CidrBlock vip) {
+    private static String suffix(RouteTableSettings wanted, CidrBlock vip) {
         return wanted.vips().size() == 1 ? "" : " for " + vip;
     }
 }

@@ -30,8 +30,8 @@ record SdkVpcApi(Ec2Calls node, Ec2Calls owner) implements VpcApi {
     private static final int TABLES_AT_ONCE = 100;
 
     @Override
-    public Seen.Interface networkInterface(EniId eni) throws KitException {
-        return node.find(eni).map(it -> networkInterface(eni, it)).orElse(Seen.Interface.gone(eni));
+    public ObservedRoutes.Interface networkInterface(EniId eni) throws KitException {
+        return node.find(eni).map(it -> networkInterface(eni, it)).orElse(ObservedRoutes.Interface.gone(eni));
     }
 
     @Override
@@ -48,7 +48,7 @@ record SdkVpcApi(Ec2Calls node, Ec2Calls owner) implements VpcApi {
     }
 
     @Override
-    public List<Seen.Table> tables(String vpc) throws KitException {
+    public List<ObservedRoutes.Table> tables(String vpc) throws KitException {
         return AwsCall.read("ec2:DescribeRouteTables", owner.region(), "the route tables of " + vpc + " were not read")
                 .run(() -> owner
                         .reader()
@@ -76,22 +76,24 @@ record SdkVpcApi(Ec2Calls node, Ec2Calls owner) implements VpcApi {
         node.switchOffSourceDestCheck(eni);
     }
 
-    private static Seen.Interface networkInterface(EniId eni, NetworkInterface it) {
-        return new Seen.Interface(
+    private static ObservedRoutes.Interface networkInterface(EniId eni, NetworkInterface it) {
+        return new ObservedRoutes.Interface(
                 eni,
                 it.vpcId(),
                 String.valueOf(it.ownerId()),
-                Boolean.FALSE.equals(it.sourceDestCheck()) ? Seen.SourceDestCheck.OFF : Seen.SourceDestCheck.ON,
-                it.attachment() == null ? Seen.Attachment.DETACHED : Seen.Attachment.ATTACHED);
+                Boolean.FALSE.equals(it.sourceDestCheck())
+                        ? ObservedRoutes.SourceDestCheck.OFF
+                        : ObservedRoutes.SourceDestCheck.ON,
+                it.attachment() == null ? ObservedRoutes.Attachment.DETACHED : ObservedRoutes.Attachment.ATTACHED);
     }
 
-    private static Seen.Table table(RouteTable table) {
+    private static ObservedRoutes.Table table(RouteTable table) {
         boolean gateway = table.associations().stream().anyMatch(association -> association.gatewayId() != null);
         String users = table.associations().stream().map(SdkVpcApi::user).collect(Collectors.joining(", "));
-        return new Seen.Table(
+        return new ObservedRoutes.Table(
                 new TableId(table.routeTableId()),
                 String.valueOf(table.ownerId()),
-                gateway ? Seen.Use.GATEWAY : Seen.Use.SUBNETS,
+                gateway ? ObservedRoutes.Use.GATEWAY : ObservedRoutes.Use.SUBNETS,
                 users.isEmpty() ? "no subnet" : users,
                 table.tags().stream().collect(Collectors.toMap(Tag::key, Tag::value)),
                 table.routes().stream().flatMap(SdkVpcApi::route).toList());
@@ -104,22 +106,22 @@ record SdkVpcApi(Ec2Calls node, Ec2Calls owner) implements VpcApi {
     }
 
     /** Empty for a route with a prefix list. */
-    private static Stream<Seen.Route> route(Route route) {
+    private static Stream<ObservedRoutes.Route> route(Route route) {
         return Stream.of(
                         Optional.ofNullable(route.destinationCidrBlock()),
                         Optional.ofNullable(route.destinationIpv6CidrBlock()))
                 .flatMap(Optional::stream)
-                .map(destination -> new Seen.Route(
+                .map(destination -> new ObservedRoutes.Route(
                         CidrBlock.parse(destination),
                         target(route),
-                        VpcRoute.isActive(route) ? Seen.State.ACTIVE : Seen.State.BLACKHOLE,
-                        VpcRoute.isStatic(route) ? Seen.Origin.STATIC : Seen.Origin.PROPAGATED));
+                        VpcRoute.isActive(route) ? ObservedRoutes.State.ACTIVE : ObservedRoutes.State.BLACKHOLE,
+                        VpcRoute.isStatic(route) ? ObservedRoutes.Origin.STATIC : ObservedRoutes.Origin.PROPAGATED));
     }
 
-    private static Seen.Target target(Route route) {
+    private static ObservedRoutes.Target target(Route route) {
         if (route.networkInterfaceId() != null) {
-            return new Seen.Target.Eni(new EniId(route.networkInterfaceId()));
+            return new ObservedRoutes.Target.Eni(new EniId(route.networkInterfaceId()));
         }
-        return new Seen.Target.Foreign(VpcRoute.targetOf(route));
+        return new ObservedRoutes.Target.Foreign(VpcRoute.targetOf(route));
     }
 }

@@ -24,7 +24,7 @@ record TableChoice(Set<TableId> ids, Set<Tag> tags) {
      * @param value the value; any value if empty
      */
     record Tag(String key, Optional<String> value) implements Comparable<Tag> {
-        boolean isOf(Seen.Table table) {
+        boolean isOf(ObservedRoutes.Table table) {
             Optional<String> there = Optional.ofNullable(table.tags().get(key));
             return value.isEmpty() ? there.isPresent() : value.equals(there);
         }
@@ -75,17 +75,17 @@ record TableChoice(Set<TableId> ids, Set<Tag> tags) {
     }
 
     /** Whether the operator listed this table, so that it must route to this node. */
-    boolean names(Seen.Table table) {
+    boolean names(ObservedRoutes.Table table) {
         return ids.contains(table.id()) || tags.stream().anyMatch(tag -> tag.isOf(table));
     }
 
     /** Whether to update this table. */
-    boolean includes(Seen.Table table) {
+    boolean includes(ObservedRoutes.Table table) {
         return (ids.isEmpty() && tags.isEmpty()) || names(table);
     }
 
     /** The ids and tags that match none of these tables. */
-    List<String> unknownAmong(List<Seen.Table> tables) {
+    List<String> unknownAmong(List<ObservedRoutes.Table> tables) {
         Stream<String> absent = ids.stream()
                 .filter(id -> tables.stream().noneMatch(table -> table.id().equals(id)))
                 .map(TableId::value);

@@ -6,12 +6,12 @@ import io.genericark.aws.CidrBlock;
 import io.genericark.aws.EniId;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
-import io.genericark.routetable.Seen.Origin;
-import io.genericark.routetable.Seen.Route;
-import io.genericark.routetable.Seen.State;
-import io.genericark.routetable.Seen.Table;
-import io.genericark.routetable.Seen.Target;
-import io.genericark.routetable.Settings.Missing;
+import io.genericark.routetable.ObservedRoutes.Origin;
+import io.genericark.routetable.ObservedRoutes.Route;
+import io.genericark.routetable.ObservedRoutes.State;
+import io.genericark.routetable.ObservedRoutes.Table;
+import io.genericark.routetable.ObservedRoutes.Target;
+import io.genericark.routetable.RouteTableSettings.Missing;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,8 +37,8 @@ import java.util.stream.Collectors;
  */
 final class VipPlan {
 
-    private final Settings wanted;
-    private final Seen seen;
+    private final RouteTableSettings wanted;
+    private final ObservedRoutes observed;
     private final CidrBlock vip;
     private final List<RouteChange> changes = new ArrayList<>();
     private final List<TableId> blackholes = new ArrayList<>();
@@ -49,14 +49,14 @@ final class VipPlan {
     private boolean arrives;
     private boolean leadsToUnknown;
 
-    private VipPlan(Settings wanted, Seen seen, CidrBlock vip) {
+    private VipPlan(RouteTableSettings wanted, ObservedRoutes observed, CidrBlock vip) {
         this.wanted = wanted;
-        this.seen = seen;
+        this.observed = observed;
         this.vip = vip;
     }
 
-    static Reconciliation<RouteChange> of(Settings wanted, Seen seen, CidrBlock vip) {
-        return new VipPlan(wanted, seen, vip).decide();
+    static Reconciliation<RouteChange> of(RouteTableSettings wanted, ObservedRoutes observed, CidrBlock vip) {
+        return new VipPlan(wanted, observed, vip).decide();
     }
 
     /** The reason why this VIP cannot be routed to this node at all. */
@@ -65,7 +65,7 @@ final class VipPlan {
     }
 
     private Reconciliation<RouteChange> decide() {
-        seen.tables().stream().filter(wanted.tables()::includes).forEach(this::decide);
+        observed.tables().stream().filter(wanted.tables()::includes).forEach(this::decide);
         List<KitException> obstacles = new ArrayList<>(dead().stream().toList());
         List<KitException> unchanged = unchanged();
         boolean leads = arrives || !changes.isEmpty();
@@ -113,7 +113,7 @@ final class VipPlan {
     }
 
     private void decide(Table table, Route route, EniId eni) {
-        EniId own = seen.own().id();
+        EniId own = observed.own().id();
         if (eni.equals(own) && route.state() == State.ACTIVE) {
             arrives = true;
         } else if (route.origin() == Origin.PROPAGATED) {
@@ -122,26 +122,26 @@ final class VipPlan {
         } else if (eni.equals(own)) {
             blackholes.add(table.id());
         } else {
-            write(table, new RouteChange.ReplaceRoute(seen.region(), table.id(), vip, route, own));
+            write(table, new RouteChange.ReplaceRoute(observed.region(), table.id(), vip, route, own));
         }
     }
 
     /** AWS does not allow routes to addresses outside the VPC in a gateway's table. */
     private void decideRouteless(Table table) {
         boolean named = wanted.tables().names(table);
-        if (wanted.missing() == Missing.CREATE && (named || table.use() == Seen.Use.SUBNETS)) {
+        if (wanted.missing() == Missing.CREATE && (named || table.use() == ObservedRoutes.Use.SUBNETS)) {
             write(
                     table,
                     new RouteChange.CreateRoute(
-                            seen.region(), table.id(), vip, seen.own().id()));
-        } else if (named || seen.hasLost(table, vip)) {
+                            observed.region(), table.id(), vip, observed.own().id()));
+        } else if (named || observed.hasLost(table, vip)) {
             routeless.add(table.id());
         }
     }
 
     private void write(Table table, RouteChange change) {
         String account =
-                wanted.role().map(role -> role.account()).orElse(seen.own().account());
+                wanted.role().map(role -> role.account()).orElse(observed.own().account());
         if (table.account().equals(account)) {
             changes.add(change);
         } else {
@@ -157,7 +157,7 @@ final class VipPlan {
                         Kind.BROKEN,
                         vip + " is unreachable",
                         joined(blackholes) + " routes it to this node's "
-                                + seen.own().id()
+                                + observed.own().id()
                                 + ", but the route is a blackhole: the interface is not attached to a running instance",
                         "attach the interface, or correct the parameter eni"));
     }
@@ -177,7 +177,7 @@ final class VipPlan {
             reasons.add(refusal(
                     vip,
                     joined(routeless) + " has no route for it, and create-missing is off",
-                    "create the route to " + seen.own().id()
+                    "create the route to " + observed.own().id()
                             + " or set create-missing=true; if clients there do not need the VIP, list the other"
                             + " tables in the parameter tables"));
         }
@@ -186,7 +186,7 @@ final class VipPlan {
                     vip,
                     String.join("; ", kept),
                     "if clients there need the VIP, delete that route or point it to "
-                            + seen.own().id()));
+                            + observed.own().id()));
         }
         return reasons;
     }
@@ -194,8 +194,8 @@ final class VipPlan {
     private KitException nowhere() {
         return refusal(
                 vip,
-                "no route table of VPC " + seen.own().vpc() + " has a route for it, and create-missing is off",
-                "create a route for " + vip + " to " + seen.own().id() + ", or set create-missing=true");
+                "no route table of VPC " + observed.own().vpc() + " has a route for it, and create-missing is off",
+                "create a route for " + vip + " to " + observed.own().id() + ", or set create-missing=true");
     }
 
     private static String joined(List<TableId> tables) {

@@ -14,13 +14,13 @@ import java.util.List;
 interface VpcApi {
 
     /** A network interface of this node; its state says whether it still exists. */
-    Seen.Interface networkInterface(EniId eni) throws KitException;
+    ObservedRoutes.Interface networkInterface(EniId eni) throws KitException;
 
     /** The IPv4 and IPv6 blocks associated with a VPC. */
     List<CidrBlock> blocks(String vpc) throws KitException;
 
     /** All route tables of a VPC, from all pages of the result. */
-    List<Seen.Table> tables(String vpc) throws KitException;
+    List<ObservedRoutes.Table> tables(String vpc) throws KitException;
 
     void replaceRoute(TableId table, CidrBlock destination, EniId target) throws KitException;
 

@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>{@link io.genericark.routetable.RouteTableKit}: the kit.
- *   <li>{@code Settings}: the parameters. {@code Seen}: the observed state. {@code RouteChange}: the possible writes.
+ *   <li>{@code RouteTableSettings}: the parameters. {@code ObservedRoutes}: the observed state. {@code RouteChange}: the possible writes.
  *   <li>{@code RoutePlan}, {@code VipPlan}: plan the changes, in total and for one VIP; pure.
  *       {@code TableChoice}: selects the tables. {@code RouteTrace}: where packets to the VIPs go; pure.
  *   <li>{@code VpcApi}: the six API calls; {@code SdkVpcApi}: their implementation, the only class here that uses the AWS SDK.

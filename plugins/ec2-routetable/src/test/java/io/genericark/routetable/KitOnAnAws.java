@@ -76,7 +76,7 @@ abstract class KitOnAnAws {
             int equals = parameter.indexOf('=');
             given.put(parameter.substring(0, equals), parameter.substring(equals + 1));
         }
-        ContractContext ctx = ContractContext.of("vip", Settings.SPECS, given)
+        ContractContext ctx = ContractContext.of("vip", RouteTableSettings.SPECS, given)
                 .named(SampleVpc.VIP)
                 .on(node.name())
                 .within(Duration.ofSeconds(60));

@@ -12,15 +12,15 @@ import io.genericark.aws.EniId;
 import io.genericark.aws.KnownRoutes.VipRoute;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
-import io.genericark.routetable.Seen.Attachment;
-import io.genericark.routetable.Seen.Interface;
-import io.genericark.routetable.Seen.Origin;
-import io.genericark.routetable.Seen.Route;
-import io.genericark.routetable.Seen.SourceDestCheck;
-import io.genericark.routetable.Seen.State;
-import io.genericark.routetable.Seen.Table;
-import io.genericark.routetable.Seen.Target;
-import io.genericark.routetable.Seen.Use;
+import io.genericark.routetable.ObservedRoutes.Attachment;
+import io.genericark.routetable.ObservedRoutes.Interface;
+import io.genericark.routetable.ObservedRoutes.Origin;
+import io.genericark.routetable.ObservedRoutes.Route;
+import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
+import io.genericark.routetable.ObservedRoutes.State;
+import io.genericark.routetable.ObservedRoutes.Table;
+import io.genericark.routetable.ObservedRoutes.Target;
+import io.genericark.routetable.ObservedRoutes.Use;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -153,7 +153,7 @@ class RoutePlanTest {
             @Nullable String otherwise,
             String service)
             throws KitException {
-        Reconciliation<RouteChange> plan = plan(text(parameters), seen(SourceDestCheck.OFF, tables));
+        Reconciliation<RouteChange> plan = plan(text(parameters), observed(SourceDestCheck.OFF, tables));
         assertThat(plan.changes().stream().map(RoutePlanTest::brief).collect(Collectors.joining(" ")))
                 .isEqualTo(text(changes));
         String others = plan.obstacles().stream()
@@ -166,17 +166,17 @@ class RoutePlanTest {
     @Test
     @DisplayName("packets that the source/dest check drops do not arrive, unless the operator keeps it")
     void dropped() throws KitException {
-        Seen seen = seen(SourceDestCheck.ON, "a=eni-me");
-        assertThat(plan("", seen).service()).isEqualTo(ServiceState.OUT_OF_SERVICE);
-        assertThat(plan("source-dest-check=keep", seen).service()).isEqualTo(ServiceState.IN_SERVICE);
+        ObservedRoutes observed = observed(SourceDestCheck.ON, "a=eni-me");
+        assertThat(plan("", observed).service()).isEqualTo(ServiceState.OUT_OF_SERVICE);
+        assertThat(plan("source-dest-check=keep", observed).service()).isEqualTo(ServiceState.IN_SERVICE);
     }
 
     @Test
     @DisplayName("a route that a table has lost is named although the table was not listed, with what to do")
     void lost() throws KitException {
-        Seen seen = seen(SourceDestCheck.OFF, "a=eni-me b=- c=-");
-        Seen later = seen.without(Set.of(new VipRoute("rtb-b", VIP)));
-        assertThat(plan("", seen).remarks()).isEmpty();
+        ObservedRoutes observed = observed(SourceDestCheck.OFF, "a=eni-me b=- c=-");
+        ObservedRoutes later = observed.without(Set.of(new VipRoute("rtb-b", VIP)));
+        assertThat(plan("", observed).remarks()).isEmpty();
         assertThat(plan("", later).remarks())
                 .singleElement()
                 .asString()
@@ -188,10 +188,10 @@ class RoutePlanTest {
     @Test
     @DisplayName("a source/dest check that is on is switched off, or only causes a warning with keep")
     void sourceDestCheck() throws KitException {
-        Seen seen = seen(SourceDestCheck.ON, "a=eni-me");
-        assertThat(plan("", seen).changes())
+        ObservedRoutes observed = observed(SourceDestCheck.ON, "a=eni-me");
+        assertThat(plan("", observed).changes())
                 .containsExactly(new RouteChange.SwitchOffSourceDestCheck("ap-northeast-1", new EniId("eni-me")));
-        Reconciliation<RouteChange> kept = plan("source-dest-check=keep", seen);
+        Reconciliation<RouteChange> kept = plan("source-dest-check=keep", observed);
         assertThat(kept.changes()).isEmpty();
         assertThat(kept.remarks()).singleElement().asString().contains("source/dest check of eni-me is on");
     }
@@ -200,8 +200,8 @@ class RoutePlanTest {
     @DisplayName(
             "where one VIP leads to this node, the interface is made to accept it although another VIP cannot be led")
     void oneOfTwo() throws KitException {
-        Seen seen = seen(SourceDestCheck.ON, "a=eni-me/igw-1");
-        assertThat(plan("vip=10.99.0.10,fd00::10", seen).changes())
+        ObservedRoutes observed = observed(SourceDestCheck.ON, "a=eni-me/igw-1");
+        assertThat(plan("vip=10.99.0.10,fd00::10", observed).changes())
                 .containsExactly(new RouteChange.SwitchOffSourceDestCheck("ap-northeast-1", new EniId("eni-me")));
     }
 
@@ -209,7 +209,7 @@ class RoutePlanTest {
     @CsvSource({"DETACHED,attached to no instance", "GONE,does not exist in ap-northeast-1"})
     @DisplayName("routes are not led to an interface that could only be a blackhole; another node may fare better")
     void unusableInterface(Attachment attachment, String why) throws KitException {
-        Reconciliation<RouteChange> plan = plan("", seen(SourceDestCheck.ON, attachment, "a=eni-you"));
+        Reconciliation<RouteChange> plan = plan("", observed(SourceDestCheck.ON, attachment, "a=eni-you"));
         assertThat(plan.changes()).isEmpty();
         assertThat(plan.obstacles()).singleElement().satisfies(obstacle -> {
             assertThat(obstacle.kind()).isEqualTo(Kind.BROKEN);
@@ -220,7 +220,7 @@ class RoutePlanTest {
     @Test
     @DisplayName("a table of another account is named with the account whose role is needed")
     void sharedTable() throws KitException {
-        assertThat(plan("", seen(SourceDestCheck.OFF, "A=eni-you")).obstacles())
+        assertThat(plan("", observed(SourceDestCheck.OFF, "A=eni-you")).obstacles())
                 .singleElement()
                 .satisfies(obstacle -> assertThat(obstacle.why() + obstacle.next())
                         .contains("rtb-A")
@@ -231,20 +231,21 @@ class RoutePlanTest {
     @Test
     @DisplayName("where the VIP cannot be led to this node, the interface is left alone too")
     void nothingHalfway() throws KitException {
-        assertThat(plan("", seen(SourceDestCheck.ON, "a=tgw-1")).changes()).isEmpty();
+        assertThat(plan("", observed(SourceDestCheck.ON, "a=tgw-1")).changes()).isEmpty();
     }
 
     @Test
     @DisplayName("each refusal says why and what to do")
     void words() throws KitException {
-        assertThat(plan("vip=10.0.9.9", seen(SourceDestCheck.OFF, "a=eni-me")).obstacles())
+        assertThat(plan("vip=10.0.9.9", observed(SourceDestCheck.OFF, "a=eni-me"))
+                        .obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.why()).contains("10.0.0.0/16").contains("local route"));
-        assertThat(plan("", seen(SourceDestCheck.OFF, "a=-")).obstacles())
+        assertThat(plan("", observed(SourceDestCheck.OFF, "a=-")).obstacles())
                 .singleElement()
                 .satisfies(o ->
                         assertThat(o.next()).contains("create-missing=true").contains("eni-me"));
-        assertThat(plan("", seen(SourceDestCheck.OFF, "a=tgw-1")).obstacles())
+        assertThat(plan("", observed(SourceDestCheck.OFF, "a=tgw-1")).obstacles())
                 .singleElement()
                 .satisfies(o ->
                         assertThat(o.why()).contains("rtb-a routes it to tgw-1").contains("not overwritten"));
@@ -283,8 +284,8 @@ class RoutePlanTest {
             })
     @DisplayName("parameters that cannot be are refused")
     void badParameters(String parameter) {
-        KitException failure =
-                catchThrowableOfType(KitException.class, () -> plan(parameter, seen(SourceDestCheck.OFF, "a=eni-me")));
+        KitException failure = catchThrowableOfType(
+                KitException.class, () -> plan(parameter, observed(SourceDestCheck.OFF, "a=eni-me")));
         assertThat(failure.kind()).isEqualTo(Kind.DENIED);
         assertThat(failure.next()).contains("ark resource set");
     }
@@ -292,25 +293,25 @@ class RoutePlanTest {
     @Test
     @DisplayName("the order of AWS's answer does not matter")
     void order() throws KitException {
-        assertThat(plan("", seen(SourceDestCheck.OFF, "b=eni-you a=eni-you")))
-                .isEqualTo(plan("", seen(SourceDestCheck.OFF, "a=eni-you b=eni-you")));
+        assertThat(plan("", observed(SourceDestCheck.OFF, "b=eni-you a=eni-you")))
+                .isEqualTo(plan("", observed(SourceDestCheck.OFF, "a=eni-you b=eni-you")));
     }
 
-    private static Reconciliation<RouteChange> plan(String parameters, Seen seen) throws KitException {
+    private static Reconciliation<RouteChange> plan(String parameters, ObservedRoutes observed) throws KitException {
         Map<String, String> given = new HashMap<>(Map.of("vip", VIP.toString()));
         Arrays.stream(parameters.split(" ", -1)).filter(word -> !word.isEmpty()).forEach(word -> {
             int equals = word.indexOf('=');
             given.put(word.substring(0, equals), word.substring(equals + 1).replace("OTHERS", OTHERS));
         });
-        return RoutePlan.of(Settings.of(Parameters.of(Settings.SPECS, given)), seen);
+        return RoutePlan.of(RouteTableSettings.of(Parameters.of(RouteTableSettings.SPECS, given)), observed);
     }
 
-    private static Seen seen(SourceDestCheck check, String tables) {
-        return seen(check, Attachment.ATTACHED, tables);
+    private static ObservedRoutes observed(SourceDestCheck check, String tables) {
+        return observed(check, Attachment.ATTACHED, tables);
     }
 
-    private static Seen seen(SourceDestCheck check, Attachment attachment, String tables) {
-        return new Seen(
+    private static ObservedRoutes observed(SourceDestCheck check, Attachment attachment, String tables) {
+        return new ObservedRoutes(
                 "ap-northeast-1",
                 new Interface(new EniId("eni-me"), "vpc-1", MINE, check, attachment),
                 VPC,

@@ -41,7 +41,7 @@ final class RouteTableFaultsTest extends FaultsContract {
     }
 
     @Override
-    protected String look() {
+    protected String readAction() {
         return "DescribeNetworkInterfaces";
     }
 

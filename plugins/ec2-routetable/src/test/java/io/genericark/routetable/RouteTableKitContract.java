@@ -291,7 +291,7 @@ abstract class RouteTableKitContract extends KitOnAnAws {
 
     @Test
     @DisplayName("what this node may not see is unknown, not failed")
-    void deniedLook() throws KitException {
+    void deniedRead() throws KitException {
         vpc().leadingTo(vpc().b());
         Run run = on(vpc().a());
         aws().disturb("DescribeRouteTables", Trouble.DENIED, 1);

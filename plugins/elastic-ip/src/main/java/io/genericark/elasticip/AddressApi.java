@@ -13,16 +13,16 @@ import java.util.List;
  */
 interface AddressApi {
 
-    Seen.Interface networkInterface(EniId eni) throws KitException;
+    ObservedAddresses.Interface networkInterface(EniId eni) throws KitException;
 
     /** The Elastic IPs that may match the name; empty if there are none. */
-    List<Seen.Address> addresses(EipName name) throws KitException;
+    List<ObservedAddresses.Address> addresses(EipName name) throws KitException;
 
     /** Associates the address with a private address of the interface, replacing any earlier association. */
-    void associate(Seen.Address address, EniId eni, IpAddress privateIp) throws KitException;
+    void associate(ObservedAddresses.Address address, EniId eni, IpAddress privateIp) throws KitException;
 
     /** Ends this association; fails TRANSIENT if it no longer exists. */
-    void disassociate(Seen.Address address, Seen.Association association) throws KitException;
+    void disassociate(ObservedAddresses.Address address, ObservedAddresses.Association association) throws KitException;
 
     /** Whether an internet gateway is attached to a VPC. */
     boolean hasInternetGateway(String vpc) throws KitException;

@@ -11,7 +11,8 @@ sealed interface EipChange extends Change {
     String region();
 
     /** Associates the address with this node. AWS ends any earlier association. */
-    record Associate(String region, Seen.Address address, EniId to, IpAddress privateIp) implements EipChange {
+    record Associate(String region, ObservedAddresses.Address address, EniId to, IpAddress privateIp)
+            implements EipChange {
         @Override
         public Step step() {
             return new Step(
@@ -27,7 +28,8 @@ sealed interface EipChange extends Change {
      *
      * @param association the observed association; it no longer exists if another node has taken the address
      */
-    record Disassociate(String region, Seen.Address address, Seen.Association association) implements EipChange {
+    record Disassociate(String region, ObservedAddresses.Address address, ObservedAddresses.Association association)
+            implements EipChange {
         @Override
         public Step step() {
             return new Step(
@@ -37,7 +39,7 @@ sealed interface EipChange extends Change {
         }
     }
 
-    private static String target(String region, Seen.Address address) {
+    private static String target(String region, ObservedAddresses.Address address) {
         return region + " " + address.allocation() + " " + address.publicIp();
     }
 }

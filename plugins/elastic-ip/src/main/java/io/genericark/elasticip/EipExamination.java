@@ -23,14 +23,14 @@ import java.util.Optional;
 record EipExamination(AddressApi api, AddressApi trial) {
 
     /** All findings; blocks for this time at most. */
-    List<Finding> findings(Settings wanted, Seen seen, Duration timeLeft) throws KitException {
-        Optional<Associate> association = EipPlan.association(wanted, seen);
+    List<Finding> findings(EipSettings wanted, ObservedAddresses observed, Duration timeLeft) throws KitException {
+        Optional<Associate> association = EipPlan.association(wanted, observed);
         if (association.isEmpty()) {
             return List.of();
         }
         List<Finding> findings = new ArrayList<>(DryRuns.of(timeLeft, attempts(association.get())));
-        findings.add(internetGateway(seen.own()));
-        unconfigured(association.get().privateIp(), seen.own()).ifPresent(findings::add);
+        findings.add(internetGateway(observed.own()));
+        unconfigured(association.get().privateIp(), observed.own()).ifPresent(findings::add);
         return List.copyOf(findings);
     }
 
@@ -46,7 +46,7 @@ record EipExamination(AddressApi api, AddressApi trial) {
         return attempts;
     }
 
-    private Finding internetGateway(Seen.Interface own) {
+    private Finding internetGateway(ObservedAddresses.Interface own) {
         String what = "internet gateway of " + own.vpc();
         try {
             return api.hasInternetGateway(own.vpc())
@@ -62,7 +62,7 @@ record EipExamination(AddressApi api, AddressApi trial) {
     }
 
     /** The primary address is always configured; whether a further one is depends on the operating system. */
-    private static Optional<Finding> unconfigured(IpAddress target, Seen.Interface own) {
+    private static Optional<Finding> unconfigured(IpAddress target, ObservedAddresses.Interface own) {
         boolean primary = own.privateIps().getFirst().address().equals(target);
         return primary || isHere(target)
                 ? Optional.empty()

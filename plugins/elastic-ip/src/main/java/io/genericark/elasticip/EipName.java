@@ -49,7 +49,7 @@ sealed interface EipName {
     }
 
     /** Whether the name matches this address. */
-    default boolean means(Seen.Address address) {
+    default boolean means(ObservedAddresses.Address address) {
         return switch (this) {
             case PublicIp(IpAddress ip) -> address.publicIp().equals(ip);
             case Allocation(String id) -> address.allocation().equals(id);

@@ -6,9 +6,9 @@ import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
 import io.genericark.elasticip.EipChange.Associate;
-import io.genericark.elasticip.Seen.Address;
-import io.genericark.elasticip.Seen.Interface;
-import io.genericark.elasticip.Seen.PrivateIp;
+import io.genericark.elasticip.ObservedAddresses.Address;
+import io.genericark.elasticip.ObservedAddresses.Interface;
+import io.genericark.elasticip.ObservedAddresses.PrivateIp;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,14 +32,15 @@ final class EipPlan {
 
     private EipPlan() {}
 
-    static Reconciliation<EipChange> of(Settings wanted, Seen seen) {
-        Optional<Address> meant = meant(wanted, seen);
+    static Reconciliation<EipChange> of(EipSettings wanted, ObservedAddresses observed) {
+        Optional<Address> meant = meant(wanted, observed);
         if (meant.isEmpty()) {
-            return Reconciliation.impossible(withoutMatch(wanted, seen), unclear(wanted, seen));
+            return Reconciliation.impossible(withoutMatch(wanted, observed), unclear(wanted, observed));
         }
-        List<String> remarks = seen.matches(wanted.eip()).size() == 1 ? List.of() : List.of(several(wanted, seen));
-        Optional<KitException> obstacle = obstacle(wanted, seen, meant.get());
-        Associate association = association(wanted, seen, meant.get());
+        List<String> remarks =
+                observed.matches(wanted.eip()).size() == 1 ? List.of() : List.of(several(wanted, observed));
+        Optional<KitException> obstacle = obstacle(wanted, observed, meant.get());
+        Associate association = association(wanted, observed, meant.get());
         boolean here = obstacle.isEmpty() && meant.get().leadsTo(association.to(), association.privateIp());
         return new Reconciliation<>(
                 here ? ServiceState.IN_SERVICE : ServiceState.OUT_OF_SERVICE,
@@ -49,48 +50,48 @@ final class EipPlan {
     }
 
     /** The association that a restore makes or has made; empty if that is impossible. */
-    static Optional<Associate> association(Settings wanted, Seen seen) {
-        return meant(wanted, seen)
-                .filter(address -> obstacle(wanted, seen, address).isEmpty())
-                .map(address -> association(wanted, seen, address));
+    static Optional<Associate> association(EipSettings wanted, ObservedAddresses observed) {
+        return meant(wanted, observed)
+                .filter(address -> obstacle(wanted, observed, address).isEmpty())
+                .map(address -> association(wanted, observed, address));
     }
 
-    private static Associate association(Settings wanted, Seen seen, Address address) {
-        return new Associate(seen.region(), address, seen.own().id(), target(wanted, seen.own()));
+    private static Associate association(EipSettings wanted, ObservedAddresses observed, Address address) {
+        return new Associate(observed.region(), address, observed.own().id(), target(wanted, observed.own()));
     }
 
     /** Ends the association, but only if the address still points to this node. */
-    static List<EipChange> removal(Settings wanted, Seen seen) {
-        return here(wanted, seen)
+    static List<EipChange> removal(EipSettings wanted, ObservedAddresses observed) {
+        return here(wanted, observed)
                 .flatMap(address -> address.association()
-                        .<EipChange>map(it -> new EipChange.Disassociate(seen.region(), address, it)))
+                        .<EipChange>map(it -> new EipChange.Disassociate(observed.region(), address, it)))
                 .stream()
                 .toList();
     }
 
-    private static Optional<Address> meant(Settings wanted, Seen seen) {
-        List<Address> matches = seen.matches(wanted.eip());
+    private static Optional<Address> meant(EipSettings wanted, ObservedAddresses observed) {
+        List<Address> matches = observed.matches(wanted.eip());
         return matches.size() == 1
                 ? Optional.of(matches.getFirst())
-                : here(wanted, seen)
+                : here(wanted, observed)
                         .or(() -> matches.stream()
-                                .filter(address -> seen.known().equals(Optional.of(address.allocation())))
+                                .filter(address -> observed.known().equals(Optional.of(address.allocation())))
                                 .findFirst());
     }
 
-    private static Optional<Address> here(Settings wanted, Seen seen) {
-        IpAddress target = target(wanted, seen.own());
-        return seen.matches(wanted.eip()).stream()
-                .filter(address -> address.leadsTo(seen.own().id(), target))
+    private static Optional<Address> here(EipSettings wanted, ObservedAddresses observed) {
+        IpAddress target = target(wanted, observed.own());
+        return observed.matches(wanted.eip()).stream()
+                .filter(address -> address.leadsTo(observed.own().id(), target))
                 .findFirst();
     }
 
-    private static IpAddress target(Settings wanted, Interface own) {
+    private static IpAddress target(EipSettings wanted, Interface own) {
         return wanted.privateIp().orElse(own.privateIps().getFirst().address());
     }
 
     /** The Elastic IP that points to the private address, whatever its name. */
-    private static Optional<String> carried(Settings wanted, Interface own) {
+    private static Optional<String> carried(EipSettings wanted, Interface own) {
         IpAddress target = target(wanted, own);
         return own.privateIps().stream()
                 .filter(ip -> ip.address().equals(target))
@@ -99,49 +100,51 @@ final class EipPlan {
     }
 
     /** An address that has lost its tag still works. Without knowing it from before, nobody can tell that it is the one. */
-    private static ServiceState withoutMatch(Settings wanted, Seen seen) {
-        Optional<String> carried = carried(wanted, seen.own());
-        if (!seen.matches(wanted.eip()).isEmpty() || carried.isEmpty() || !(wanted.eip() instanceof EipName.Tag)) {
+    private static ServiceState withoutMatch(EipSettings wanted, ObservedAddresses observed) {
+        Optional<String> carried = carried(wanted, observed.own());
+        if (!observed.matches(wanted.eip()).isEmpty() || carried.isEmpty() || !(wanted.eip() instanceof EipName.Tag)) {
             return ServiceState.OUT_OF_SERVICE;
         }
-        return carried.equals(seen.known()) ? ServiceState.IN_SERVICE : ServiceState.UNKNOWN;
+        return carried.equals(observed.known()) ? ServiceState.IN_SERVICE : ServiceState.UNKNOWN;
     }
 
-    private static KitException unclear(Settings wanted, Seen seen) {
-        if (!seen.matches(wanted.eip()).isEmpty()) {
+    private static KitException unclear(EipSettings wanted, ObservedAddresses observed) {
+        if (!observed.matches(wanted.eip()).isEmpty()) {
             return refusal(
-                    wanted, matching(wanted, seen), "set the parameter eip to the address or the allocation id of one");
+                    wanted,
+                    matching(wanted, observed),
+                    "set the parameter eip to the address or the allocation id of one");
         }
-        Optional<String> carried = carried(wanted, seen.own()).filter(it -> wanted.eip() instanceof EipName.Tag);
+        Optional<String> carried = carried(wanted, observed.own()).filter(it -> wanted.eip() instanceof EipName.Tag);
         return carried.isPresent()
                 ? refusal(
                         wanted,
-                        "no such Elastic IP in " + seen.region() + "; " + carried.get()
+                        "no such Elastic IP in " + observed.region() + "; " + carried.get()
                                 + ", which points to this node, does not have this tag",
                         "tag it again, or set the parameter eip to " + carried.get())
                 : refusal(
                         wanted,
-                        "no such Elastic IP in " + seen.region(),
+                        "no such Elastic IP in " + observed.region(),
                         "allocate it there, or correct the parameters eip and region");
     }
 
-    private static String several(Settings wanted, Seen seen) {
-        String meant = meant(wanted, seen).map(Address::allocation).orElseThrow();
-        return matching(wanted, seen) + "; this node uses " + meant
+    private static String several(EipSettings wanted, ObservedAddresses observed) {
+        String meant = meant(wanted, observed).map(Address::allocation).orElseThrow();
+        return matching(wanted, observed) + "; this node uses " + meant
                 + ", another one may refuse to choose. Next: set the parameter eip to " + meant;
     }
 
-    private static String matching(Settings wanted, Seen seen) {
-        List<Address> matches = seen.matches(wanted.eip());
-        return matches.size() + " Elastic IPs match in " + seen.region() + ": " + joined(matches);
+    private static String matching(EipSettings wanted, ObservedAddresses observed) {
+        List<Address> matches = observed.matches(wanted.eip());
+        return matches.size() + " Elastic IPs match in " + observed.region() + ": " + joined(matches);
     }
 
-    private static Optional<KitException> obstacle(Settings wanted, Seen seen, Address address) {
-        boolean here = address.leadsTo(seen.own().id(), target(wanted, seen.own()));
-        return unfit(wanted, seen.own()).or(() -> here ? Optional.empty() : taken(wanted, seen.own(), address));
+    private static Optional<KitException> obstacle(EipSettings wanted, ObservedAddresses observed, Address address) {
+        boolean here = address.leadsTo(observed.own().id(), target(wanted, observed.own()));
+        return unfit(wanted, observed.own()).or(() -> here ? Optional.empty() : taken(wanted, observed.own(), address));
     }
 
-    private static Optional<KitException> unfit(Settings wanted, Interface own) {
+    private static Optional<KitException> unfit(EipSettings wanted, Interface own) {
         IpAddress target = target(wanted, own);
         if (own.privateIps().stream().noneMatch(ip -> ip.address().equals(target))) {
             return Optional.of(refusal(
@@ -161,7 +164,7 @@ final class EipPlan {
                         "attach the interface, or correct the parameter eni"));
     }
 
-    private static Optional<KitException> taken(Settings wanted, Interface own, Address address) {
+    private static Optional<KitException> taken(EipSettings wanted, Interface own, Address address) {
         return carried(wanted, own)
                 .filter(other -> !other.equals(address.allocation()))
                 .map(other -> refusal(
@@ -172,11 +175,11 @@ final class EipPlan {
                                 + other));
     }
 
-    private static KitException refusal(Settings wanted, String why, String next) {
+    private static KitException refusal(EipSettings wanted, String why, String next) {
         return new KitException(Kind.DENIED, what(wanted), why, next);
     }
 
-    private static String what(Settings wanted) {
+    private static String what(EipSettings wanted) {
         return "Elastic IP " + wanted.eip() + " cannot be associated with this node";
     }
 

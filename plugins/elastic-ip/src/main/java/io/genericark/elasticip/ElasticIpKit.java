@@ -12,7 +12,7 @@ import io.genericark.aws.EniId;
 import io.genericark.aws.Pause;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
-import io.genericark.aws.Rehearsal;
+import io.genericark.aws.WarmUpClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import org.pf4j.Extension;
  * an address has only one association at a time, and the next node replaces it.
  */
 @Extension
-public final class ElasticIpKit extends ReconcilingKit<Seen, EipChange> implements Preflight {
+public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipChange> implements Preflight {
 
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
@@ -32,7 +32,7 @@ public final class ElasticIpKit extends ReconcilingKit<Seen, EipChange> implemen
             "elastic-ip",
             "0.1.0",
             "Associates an Elastic IP with this node's network interface.",
-            Settings.SPECS,
+            EipSettings.SPECS,
             TIMEOUTS);
 
     private final AwsNode node;
@@ -56,7 +56,7 @@ public final class ElasticIpKit extends ReconcilingKit<Seen, EipChange> implemen
     @Override
     public void remove(KitContext ctx) throws KitException {
         try {
-            release(ctx, (wanted, seen) -> EipPlan.removal(Settings.of(wanted), seen));
+            release(ctx, (wanted, observed) -> EipPlan.removal(EipSettings.of(wanted), observed));
         } catch (KitException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
@@ -69,12 +69,12 @@ public final class ElasticIpKit extends ReconcilingKit<Seen, EipChange> implemen
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, seen -> {
-            Settings settings = Settings.of(ctx.parameters());
-            AddressApi api = api(ctx, settings, seen.region());
+        return examine(ctx, observed -> {
+            EipSettings settings = EipSettings.of(ctx.parameters());
+            AddressApi api = api(ctx, settings, observed.region());
             AddressApi trial = new SdkAddressApi(
-                    node.ec2Trial(settings.node(), seen.region(), Optional.empty(), CallBounds.of(ctx)));
-            return new EipExamination(api, trial).findings(settings, seen, ctx.timeLeft());
+                    node.ec2Trial(settings.node(), observed.region(), Optional.empty(), CallBounds.of(ctx)));
+            return new EipExamination(api, trial).findings(settings, observed, ctx.timeLeft());
         });
     }
 
@@ -84,36 +84,37 @@ public final class ElasticIpKit extends ReconcilingKit<Seen, EipChange> implemen
     }
 
     @Override
-    protected void rehearse(Rehearsal aws) throws KitException {
-        EipRehearsal.run(aws);
+    protected void warmUp(WarmUpClients aws) throws KitException {
+        EipWarmUp.run(aws);
         node.warmUp();
     }
 
     @Override
-    protected Seen observe(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+    protected ObservedAddresses observe(KitContext ctx) throws KitException {
+        EipSettings settings = EipSettings.of(ctx.parameters());
         EniId eni = node.eni(settings.node());
         String region = node.region(settings.node());
         AddressApi api = api(ctx, settings, region);
         return known.compare(
-                settings.eip(), new Seen(region, api.networkInterface(eni), api.addresses(settings.eip())));
+                settings.eip(),
+                new ObservedAddresses(region, api.networkInterface(eni), api.addresses(settings.eip())));
     }
 
     @Override
-    protected Reconciliation<EipChange> plan(Parameters wanted, Seen seen) throws KitException {
-        return EipPlan.of(Settings.of(wanted), seen);
+    protected Reconciliation<EipChange> plan(Parameters wanted, ObservedAddresses observed) throws KitException {
+        return EipPlan.of(EipSettings.of(wanted), observed);
     }
 
     @Override
     protected void apply(KitContext ctx, EipChange change) throws KitException {
-        AddressApi api = api(ctx, Settings.of(ctx.parameters()), change.region());
+        AddressApi api = api(ctx, EipSettings.of(ctx.parameters()), change.region());
         switch (change) {
             case EipChange.Associate it -> api.associate(it.address(), it.to(), it.privateIp());
             case EipChange.Disassociate it -> api.disassociate(it.address(), it.association());
         }
     }
 
-    private AddressApi api(KitContext ctx, Settings settings, String region) throws KitException {
+    private AddressApi api(KitContext ctx, EipSettings settings, String region) throws KitException {
         return new SdkAddressApi(node.ec2(settings.node(), region, CallBounds.of(ctx)));
     }
 }

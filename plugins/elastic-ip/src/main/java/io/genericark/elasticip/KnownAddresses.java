@@ -1,7 +1,7 @@
 package io.genericark.elasticip;
 
-import io.genericark.elasticip.Seen.Address;
-import io.genericark.elasticip.Seen.PrivateIp;
+import io.genericark.elasticip.ObservedAddresses.Address;
+import io.genericark.elasticip.ObservedAddresses.PrivateIp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +20,10 @@ final class KnownAddresses {
     private record Key(String region, EipName name) {}
 
     /** Adds the known allocation. One that matches alone, or points to this node, becomes the known one. */
-    Seen compare(EipName name, Seen seen) {
-        Key key = new Key(seen.region(), name);
-        List<Address> matches = seen.matches(name);
-        Set<String> here = seen.own().privateIps().stream()
+    ObservedAddresses compare(EipName name, ObservedAddresses observed) {
+        Key key = new Key(observed.region(), name);
+        List<Address> matches = observed.matches(name);
+        Set<String> here = observed.own().privateIps().stream()
                 .map(PrivateIp::carried)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
@@ -32,6 +32,6 @@ final class KnownAddresses {
                 .filter(allocation -> matches.size() == 1 || here.contains(allocation))
                 .findFirst()
                 .ifPresent(allocation -> allocations.put(key, allocation));
-        return seen.knowing(Optional.ofNullable(allocations.get(key)));
+        return observed.knowing(Optional.ofNullable(allocations.get(key)));
     }
 }

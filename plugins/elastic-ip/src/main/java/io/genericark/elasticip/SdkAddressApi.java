@@ -21,13 +21,13 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 record SdkAddressApi(Ec2Calls ec2) implements AddressApi {
 
     @Override
-    public Seen.Interface networkInterface(EniId eni) throws KitException {
+    public ObservedAddresses.Interface networkInterface(EniId eni) throws KitException {
         NetworkInterface it = ec2.networkInterface(eni);
-        List<Seen.PrivateIp> privateIps = it.privateIpAddresses().stream()
+        List<ObservedAddresses.PrivateIp> privateIps = it.privateIpAddresses().stream()
                 .sorted(Comparator.comparing(ip -> !Boolean.TRUE.equals(ip.primary())))
                 .map(ip -> privateIp(ip, it))
                 .toList();
-        return new Seen.Interface(
+        return new ObservedAddresses.Interface(
                 eni,
                 String.valueOf(it.vpcId()),
                 privateIps,
@@ -37,7 +37,7 @@ record SdkAddressApi(Ec2Calls ec2) implements AddressApi {
 
     /** Uses filters: for an unknown address they give an empty result, while a parameter would give an error. */
     @Override
-    public List<Seen.Address> addresses(EipName name) throws KitException {
+    public List<ObservedAddresses.Address> addresses(EipName name) throws KitException {
         Filter filter = switch (name) {
             case EipName.PublicIp(IpAddress address) -> Ec2Calls.filter("public-ip", address.toString());
             case EipName.Allocation(String id) -> Ec2Calls.filter("allocation-id", id);
@@ -55,7 +55,7 @@ record SdkAddressApi(Ec2Calls ec2) implements AddressApi {
     }
 
     @Override
-    public void associate(Seen.Address address, EniId eni, IpAddress privateIp) throws KitException {
+    public void associate(ObservedAddresses.Address address, EniId eni, IpAddress privateIp) throws KitException {
         association(address, eni, privateIp)
                 .run(() -> ec2.writer()
                         .associateAddress(request(address, eni, privateIp)
@@ -64,7 +64,8 @@ record SdkAddressApi(Ec2Calls ec2) implements AddressApi {
     }
 
     @Override
-    public void disassociate(Seen.Address address, Seen.Association association) throws KitException {
+    public void disassociate(ObservedAddresses.Address address, ObservedAddresses.Association association)
+            throws KitException {
         disassociation(address, association)
                 .run(() -> ec2.writer()
                         .disassociateAddress(request -> request.associationId(association.id())
@@ -84,21 +85,22 @@ record SdkAddressApi(Ec2Calls ec2) implements AddressApi {
                 .isEmpty();
     }
 
-    private AwsCall association(Seen.Address address, EniId eni, IpAddress privateIp) {
+    private AwsCall association(ObservedAddresses.Address address, EniId eni, IpAddress privateIp) {
         return AwsCall.write(
                 "ec2:AssociateAddress",
                 ec2.region(),
                 "Elastic IP " + address + " was not associated with " + eni + " " + privateIp);
     }
 
-    private AwsCall disassociation(Seen.Address address, Seen.Association association) {
+    private AwsCall disassociation(ObservedAddresses.Address address, ObservedAddresses.Association association) {
         return AwsCall.write(
                 "ec2:DisassociateAddress",
                 ec2.region(),
                 "Elastic IP " + address + " was not disassociated from " + association);
     }
 
-    private static AssociateAddressRequest.Builder request(Seen.Address address, EniId eni, IpAddress privateIp) {
+    private static AssociateAddressRequest.Builder request(
+            ObservedAddresses.Address address, EniId eni, IpAddress privateIp) {
         return AssociateAddressRequest.builder()
                 .allocationId(address.allocation())
                 .networkInterfaceId(eni.value())
@@ -107,27 +109,27 @@ record SdkAddressApi(Ec2Calls ec2) implements AddressApi {
     }
 
     /** The association of an interface is that of its primary address. */
-    private static Seen.PrivateIp privateIp(NetworkInterfacePrivateIpAddress ip, NetworkInterface of) {
+    private static ObservedAddresses.PrivateIp privateIp(NetworkInterfacePrivateIpAddress ip, NetworkInterface of) {
         Optional<NetworkInterfaceAssociation> association = Optional.ofNullable(ip.association())
                 .or(() -> Optional.ofNullable(of.association()).filter(it -> Boolean.TRUE.equals(ip.primary())));
-        return new Seen.PrivateIp(
+        return new ObservedAddresses.PrivateIp(
                 IpAddress.parse(ip.privateIpAddress()),
                 association.flatMap(it -> Optional.ofNullable(it.allocationId())));
     }
 
-    private static Seen.Address address(Address address) {
-        return new Seen.Address(
+    private static ObservedAddresses.Address address(Address address) {
+        return new ObservedAddresses.Address(
                 String.valueOf(address.allocationId()),
                 IpAddress.parse(address.publicIp()),
                 address.tags().stream().collect(Collectors.toMap(Tag::key, Tag::value)),
                 Optional.ofNullable(address.associationId()).map(id -> association(id, address)));
     }
 
-    private static Seen.Association association(String id, Address address) {
+    private static ObservedAddresses.Association association(String id, Address address) {
         String holder = Optional.ofNullable(address.networkInterfaceId())
                 .or(() -> Optional.ofNullable(address.instanceId()))
                 .orElse("something unknown");
-        return new Seen.Association(
+        return new ObservedAddresses.Association(
                 id, holder, Optional.ofNullable(address.privateIpAddress()).map(IpAddress::parse));
     }
 }

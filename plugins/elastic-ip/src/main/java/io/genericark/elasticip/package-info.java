@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>{@link io.genericark.elasticip.ElasticIpKit}: the kit.
- *   <li>{@code Settings}: the parameters. {@code EipName}: how the address is named. {@code Seen}: the observed state.
+ *   <li>{@code EipSettings}: the parameters. {@code EipName}: how the address is named. {@code ObservedAddresses}: the observed state.
  *       {@code EipChange}: the possible writes.
  *   <li>{@code EipPlan}: plans the changes; pure.
  *   <li>{@code EipExamination}: what a preflight checks besides.

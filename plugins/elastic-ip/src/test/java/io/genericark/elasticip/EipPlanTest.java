@@ -10,10 +10,10 @@ import io.genericark.aws.EniId;
 import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
-import io.genericark.elasticip.Seen.Address;
-import io.genericark.elasticip.Seen.Association;
-import io.genericark.elasticip.Seen.Interface;
-import io.genericark.elasticip.Seen.PrivateIp;
+import io.genericark.elasticip.ObservedAddresses.Address;
+import io.genericark.elasticip.ObservedAddresses.Association;
+import io.genericark.elasticip.ObservedAddresses.Interface;
+import io.genericark.elasticip.ObservedAddresses.PrivateIp;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -60,16 +60,16 @@ class EipPlanTest {
             })
     void table(@Nullable String addresses, String parameters, @Nullable String restore, @Nullable String remove)
             throws KitException {
-        Settings wanted = settings(parameters);
-        Seen seen = seen(addresses == null ? "" : addresses);
-        assertThat(brief(EipPlan.of(wanted, seen))).isEqualTo(restore == null ? "" : restore);
-        assertThat(brief(EipPlan.removal(wanted, seen))).isEqualTo(remove == null ? "" : remove);
+        EipSettings wanted = settings(parameters);
+        ObservedAddresses observed = observed(addresses == null ? "" : addresses);
+        assertThat(brief(EipPlan.of(wanted, observed))).isEqualTo(restore == null ? "" : restore);
+        assertThat(brief(EipPlan.removal(wanted, observed))).isEqualTo(remove == null ? "" : remove);
     }
 
     @Test
     @DisplayName("of several addresses with the tag, the one that points to this node stays in service, with a warning")
     void severalHere() throws KitException {
-        Reconciliation<EipChange> plan = EipPlan.of(settings("eip=tag:kind=vip"), seen("1=- 2=eni-me@10.0.0.4"));
+        Reconciliation<EipChange> plan = EipPlan.of(settings("eip=tag:kind=vip"), observed("1=- 2=eni-me@10.0.0.4"));
         assertThat(plan.service()).isEqualTo(ServiceState.IN_SERVICE);
         assertThat(plan.obstacles()).isEmpty();
         assertThat(plan.remarks())
@@ -82,22 +82,23 @@ class EipPlanTest {
     @Test
     @DisplayName("a takeover uses the address that alone had the tag before")
     void severalAndOneKnown() throws KitException {
-        Settings wanted = settings("eip=tag:kind=vip");
-        Seen seen = seen("1=eni-you@10.0.0.9 2=-").knowing(Optional.of("eipalloc-1"));
-        assertThat(brief(EipPlan.of(wanted, seen))).isEqualTo("1->10.0.0.4");
-        assertThat(EipPlan.of(wanted, seen).service()).isEqualTo(ServiceState.OUT_OF_SERVICE);
+        EipSettings wanted = settings("eip=tag:kind=vip");
+        ObservedAddresses observed = observed("1=eni-you@10.0.0.9 2=-").knowing(Optional.of("eipalloc-1"));
+        assertThat(brief(EipPlan.of(wanted, observed))).isEqualTo("1->10.0.0.4");
+        assertThat(EipPlan.of(wanted, observed).service()).isEqualTo(ServiceState.OUT_OF_SERVICE);
     }
 
     @Test
     @DisplayName("an address that has lost its tag stays in service if it is known, and is unclear otherwise")
     void tagLost() throws KitException {
-        Settings wanted = settings("eip=tag:Name=other");
-        Seen seen = seen("1=eni-me@10.0.0.4");
-        assertThat(EipPlan.of(wanted, seen).service()).isEqualTo(ServiceState.UNKNOWN);
-        assertThat(EipPlan.of(wanted, seen.knowing(Optional.of("eipalloc-1"))).service())
+        EipSettings wanted = settings("eip=tag:Name=other");
+        ObservedAddresses observed = observed("1=eni-me@10.0.0.4");
+        assertThat(EipPlan.of(wanted, observed).service()).isEqualTo(ServiceState.UNKNOWN);
+        assertThat(EipPlan.of(wanted, observed.knowing(Optional.of("eipalloc-1")))
+                        .service())
                 .isEqualTo(ServiceState.IN_SERVICE);
-        assertThat(EipPlan.of(wanted, seen("1=-")).service()).isEqualTo(ServiceState.OUT_OF_SERVICE);
-        assertThat(EipPlan.of(wanted, seen).obstacles())
+        assertThat(EipPlan.of(wanted, observed("1=-")).service()).isEqualTo(ServiceState.OUT_OF_SERVICE);
+        assertThat(EipPlan.of(wanted, observed).obstacles())
                 .singleElement()
                 .satisfies(obstacle -> assertThat(obstacle.next()).endsWith("set the parameter eip to eipalloc-1"));
     }
@@ -105,11 +106,11 @@ class EipPlanTest {
     @Test
     @DisplayName("an interface that is attached to nothing is another node's chance")
     void detached() throws KitException {
-        Seen seen = new Seen(
+        ObservedAddresses observed = new ObservedAddresses(
                 "r",
                 new Interface(ME, "vpc-1", List.of(new PrivateIp(MINE, Optional.empty())), Optional.empty()),
                 List.of(address("1=-")));
-        assertThat(EipPlan.of(settings("eip=192.0.2.1"), seen).obstacles())
+        assertThat(EipPlan.of(settings("eip=192.0.2.1"), observed).obstacles())
                 .singleElement()
                 .satisfies(obstacle -> assertThat(obstacle.kind()).isEqualTo(Kind.BROKEN));
     }
@@ -117,11 +118,11 @@ class EipPlanTest {
     @Test
     @DisplayName("a refusal names what it found and what to do")
     void words() throws KitException {
-        assertThat(EipPlan.of(settings("eip=tag:kind=vip"), seen("1=- 2=-")).obstacles())
+        assertThat(EipPlan.of(settings("eip=tag:kind=vip"), observed("1=- 2=-")).obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.why()).contains("192.0.2.1 (eipalloc-1), 192.0.2.2 (eipalloc-2)"))
                 .satisfies(o -> assertThat(o.next()).contains("allocation id"));
-        assertThat(EipPlan.of(settings("eip=192.0.2.1"), seen("1=- 2=eni-me@10.0.0.4"))
+        assertThat(EipPlan.of(settings("eip=192.0.2.1"), observed("1=- 2=eni-me@10.0.0.4"))
                         .obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.why()).contains("eipalloc-2").contains("disassociate it"))
@@ -149,22 +150,23 @@ class EipPlanTest {
         assertThat(failure.next()).contains("ark resource set");
     }
 
-    private static Settings settings(String parameters) throws KitException {
+    private static EipSettings settings(String parameters) throws KitException {
         Map<String, String> given = new HashMap<>(Map.of("eip", "192.0.2.1"));
         for (String word : parameters.split(" ", -1)) {
             int equals = word.indexOf('=');
             given.put(word.substring(0, equals), word.substring(equals + 1));
         }
-        return Settings.of(Parameters.of(Settings.SPECS, given));
+        return EipSettings.of(Parameters.of(EipSettings.SPECS, given));
     }
 
-    private static Seen seen(String texts) {
+    private static ObservedAddresses observed(String texts) {
         List<Address> addresses = Arrays.stream(texts.split(" ", -1))
                 .filter(text -> !text.isEmpty())
                 .map(EipPlanTest::address)
                 .toList();
         List<PrivateIp> privateIps = List.of(privateIp(MINE, addresses), privateIp(SECOND, addresses));
-        return new Seen("ap-northeast-1", new Interface(ME, "vpc-1", privateIps, Optional.of("i-me")), addresses);
+        return new ObservedAddresses(
+                "ap-northeast-1", new Interface(ME, "vpc-1", privateIps, Optional.of("i-me")), addresses);
     }
 
     private static PrivateIp privateIp(IpAddress ip, List<Address> addresses) {

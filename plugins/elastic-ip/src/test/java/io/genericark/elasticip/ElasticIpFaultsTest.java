@@ -43,7 +43,7 @@ final class ElasticIpFaultsTest extends FaultsContract {
     }
 
     @Override
-    protected String look() {
+    protected String readAction() {
         return "DescribeNetworkInterfaces";
     }
 

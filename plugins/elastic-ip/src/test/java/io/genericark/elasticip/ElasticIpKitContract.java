@@ -293,7 +293,7 @@ abstract class ElasticIpKitContract {
 
     @Test
     @DisplayName("what this node may not see is unknown, not failed")
-    void deniedLook() throws KitException {
+    void deniedRead() throws KitException {
         eip.leadingTo(b);
         Run run = on(a);
         aws.disturb("DescribeAddresses", Trouble.DENIED, 1);
@@ -378,8 +378,9 @@ abstract class ElasticIpKitContract {
             int equals = parameter.indexOf('=');
             given.put(parameter.substring(0, equals), parameter.substring(equals + 1));
         }
-        ContractContext ctx =
-                ContractContext.of("eip", Settings.SPECS, given).on(node.name()).within(Duration.ofSeconds(60));
+        ContractContext ctx = ContractContext.of("eip", EipSettings.SPECS, given)
+                .on(node.name())
+                .within(Duration.ofSeconds(60));
         aws.forgetCalls();
         return new Run(new ElasticIpKit(new AwsNode(clients, Map.of()), ctx::pass), ctx);
     }

@@ -6,13 +6,13 @@ import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.ipaddress.Commands.Call;
 import io.genericark.ipaddress.Commands.Ended;
+import io.genericark.ipaddress.IpSettings.Check;
+import io.genericark.ipaddress.IpSettings.Mode;
+import io.genericark.ipaddress.ObservedLinks.Ability;
+import io.genericark.ipaddress.ObservedLinks.Assignment;
+import io.genericark.ipaddress.ObservedLinks.Link;
+import io.genericark.ipaddress.ObservedLinks.State;
 import io.genericark.ipaddress.Placement.Place;
-import io.genericark.ipaddress.Seen.Ability;
-import io.genericark.ipaddress.Seen.Assignment;
-import io.genericark.ipaddress.Seen.Link;
-import io.genericark.ipaddress.Seen.State;
-import io.genericark.ipaddress.Settings.Check;
-import io.genericark.ipaddress.Settings.Mode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +26,11 @@ final class Examination {
 
     private final Commands commands;
     private final NetworkApi api;
-    private final Settings wanted;
+    private final IpSettings wanted;
     private final Duration timeLeft;
     private final List<Finding> findings = new ArrayList<>();
 
-    Examination(Commands commands, NetworkApi api, Settings wanted, Duration timeLeft) {
+    Examination(Commands commands, NetworkApi api, IpSettings wanted, Duration timeLeft) {
         this.commands = commands;
         this.api = api;
         this.wanted = wanted;
@@ -93,11 +93,11 @@ final class Examination {
 
     private void place() {
         try {
-            Seen seen = api.look();
-            Decision now = IpPlan.of(wanted, seen);
+            ObservedLinks observed = api.observe();
+            Decision now = IpPlan.of(wanted, observed);
             if (now.obstacle().isPresent()) {
                 found(now.obstacle().get());
-            } else if (Placement.of(wanted, seen) instanceof Place place) {
+            } else if (Placement.of(wanted, observed) instanceof Place place) {
                 findings.add(new Finding(
                         Severity.OK,
                         "interface " + place.link().name(),

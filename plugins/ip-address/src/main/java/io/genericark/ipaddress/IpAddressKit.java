@@ -13,7 +13,7 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.ipaddress.Decision.Presence;
 import io.genericark.ipaddress.IpChange.TakeOff;
-import io.genericark.ipaddress.Settings.Mode;
+import io.genericark.ipaddress.IpSettings.Mode;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
             "ip-address",
             "0.1.0",
             "Assigns an IP address to an interface of this node, or watches the node's own address.",
-            Settings.SPECS,
+            IpSettings.SPECS,
             TIMEOUTS);
 
     private final Commands commands;
@@ -63,23 +63,23 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     @Override
     public void warmUp() throws KitException {
         NetworkApi api = new IpRoute2(commands, announcers, () -> WARM_UP, WARM_UP);
-        Settings any = new Settings(
+        IpSettings any = new IpSettings(
                 Mode.REAL,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Settings.Check.OFF,
-                Settings.Check.OFF,
+                IpSettings.Check.OFF,
+                IpSettings.Check.OFF,
                 0);
-        var _ = IpPlan.of(any, api.look());
+        var _ = IpPlan.of(any, api.observe());
     }
 
     @Override
     public void restore(KitContext ctx) throws KitException {
-        Settings wanted = Settings.of(ctx.parameters());
+        IpSettings wanted = IpSettings.of(ctx.parameters());
         if (wanted.mode() == Mode.VIRTUAL) {
-            new Restoring(ctx, wanted, api(ctx)).run();
+            new RestoreRun(ctx, wanted, api(ctx)).run();
             return;
         }
         Decision now = decide(ctx, wanted);
@@ -96,20 +96,20 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     /** A network service that is being restarted takes all addresses off for a moment: this one waits for the interface's own. */
     @Override
     public void recover(KitContext ctx) throws KitException {
-        Settings wanted = Settings.of(ctx.parameters());
+        IpSettings wanted = IpSettings.of(ctx.parameters());
         long began = System.nanoTime();
         while (wanted.mode() == Mode.VIRTUAL
-                && Placement.isUnmatched(wanted, api(ctx).look())
+                && Placement.isUnmatched(wanted, api(ctx).observe())
                 && System.nanoTime() - began < NETWORK_RESTART.toNanos()
-                && Restoring.mayRest(ctx)) {
-            Restoring.rest(ctx, wanted, "no interface matches");
+                && RestoreRun.mayRest(ctx)) {
+            RestoreRun.rest(ctx, wanted, "no interface matches");
         }
         restore(ctx);
     }
 
     @Override
     public void remove(KitContext ctx) throws KitException {
-        Settings wanted = Settings.of(ctx.parameters());
+        IpSettings wanted = IpSettings.of(ctx.parameters());
         if (wanted.mode() == Mode.REAL) {
             ctx.log().info("not removed: it is this node's own address");
             return;
@@ -120,7 +120,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
         if (commands.find("ip").isEmpty() && !isHere(ip)) {
             return;
         }
-        List<TakeOff> left = IpPlan.removal(wanted, api.look());
+        List<TakeOff> left = IpPlan.removal(wanted, api.observe());
         for (int attempt = 1; !left.isEmpty(); attempt++) {
             if (attempt > ATTEMPTS) {
                 throw new KitException(
@@ -134,30 +134,30 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
                 api.takeOff(change);
                 ctx.log().info("{}: {}", change.step().target(), change.step().change());
             }
-            left = IpPlan.removal(wanted, api.look());
+            left = IpPlan.removal(wanted, api.observe());
         }
     }
 
     @Override
     public Health quickCheck(KitContext ctx) throws KitException {
-        return health(IpPlan.check(Settings.of(ctx.parameters()), api(ctx).look()));
+        return health(IpPlan.check(IpSettings.of(ctx.parameters()), api(ctx).observe()));
     }
 
     /** Also checks on the network whether another host has an IPv4 address that is in service here. This only causes a warning. */
     @Override
     public Health deepCheck(KitContext ctx) throws KitException {
-        Settings wanted = Settings.of(ctx.parameters());
-        Seen seen = api(ctx).look();
-        Health health = health(IpPlan.check(wanted, seen));
+        IpSettings wanted = IpSettings.of(ctx.parameters());
+        ObservedLinks observed = api(ctx).observe();
+        Health health = health(IpPlan.check(wanted, observed));
         if (!(health instanceof Health.Healthy)
-                || wanted.duplicateCheck() == Settings.Check.OFF
-                || !(Placement.of(wanted, seen) instanceof Placement.Place place)
+                || wanted.duplicateCheck() == IpSettings.Check.OFF
+                || !(Placement.of(wanted, observed) instanceof Placement.Place place)
                 || place.ip().isIpv6()
-                || !place.link().can(Seen.Ability.NEIGHBOURS)) {
+                || !place.link().can(ObservedLinks.Ability.NEIGHBOURS)) {
             return health;
         }
         return api(ctx).holder(place.link().name(), place.ip())
-                .filter(holder -> !seen.hasHardware(holder))
+                .filter(holder -> !observed.hasHardware(holder))
                 .map(holder -> Health.healthy(
                         "another host on the network of " + place.link().name() + " also answers for " + place.ip()
                                 + ": the one with the hardware address " + holder))
@@ -177,7 +177,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
 
     @Override
     public Plan plan(KitContext ctx) throws KitException {
-        Decision now = decide(ctx, Settings.of(ctx.parameters()));
+        Decision now = decide(ctx, IpSettings.of(ctx.parameters()));
         List<String> remarks = now
                 .obstacle()
                 .map(it -> String.valueOf(it.getMessage()))
@@ -189,11 +189,11 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return new Examination(commands, api(ctx), Settings.of(ctx.parameters()), ctx.timeLeft()).findings();
+        return new Examination(commands, api(ctx), IpSettings.of(ctx.parameters()), ctx.timeLeft()).findings();
     }
 
-    private Decision decide(KitContext ctx, Settings wanted) throws KitException {
-        return IpPlan.of(wanted, api(ctx).look());
+    private Decision decide(KitContext ctx, IpSettings wanted) throws KitException {
+        return IpPlan.of(wanted, api(ctx).observe());
     }
 
     private NetworkApi api(KitContext ctx) {

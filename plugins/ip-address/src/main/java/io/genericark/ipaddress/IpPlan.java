@@ -6,13 +6,13 @@ import io.genericark.ipaddress.Decision.Presence;
 import io.genericark.ipaddress.IpChange.Add;
 import io.genericark.ipaddress.IpChange.Detection;
 import io.genericark.ipaddress.IpChange.TakeOff;
+import io.genericark.ipaddress.IpSettings.Check;
+import io.genericark.ipaddress.IpSettings.Mode;
+import io.genericark.ipaddress.ObservedLinks.Assignment;
+import io.genericark.ipaddress.ObservedLinks.Link;
+import io.genericark.ipaddress.ObservedLinks.State;
 import io.genericark.ipaddress.Placement.Nowhere;
 import io.genericark.ipaddress.Placement.Place;
-import io.genericark.ipaddress.Seen.Assignment;
-import io.genericark.ipaddress.Seen.Link;
-import io.genericark.ipaddress.Seen.State;
-import io.genericark.ipaddress.Settings.Check;
-import io.genericark.ipaddress.Settings.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +40,10 @@ final class IpPlan {
 
     private IpPlan() {}
 
-    static Decision of(Settings wanted, Seen seen) {
-        return switch (Placement.of(wanted, seen)) {
+    static Decision of(IpSettings wanted, ObservedLinks observed) {
+        return switch (Placement.of(wanted, observed)) {
             case Nowhere it -> Decision.impossible(it.obstacle());
-            case Place it -> wanted.mode() == Mode.REAL ? real(wanted, it) : virtual(wanted, it, seen);
+            case Place it -> wanted.mode() == Mode.REAL ? real(wanted, it) : virtual(wanted, it, observed);
         };
     }
 
@@ -51,15 +51,15 @@ final class IpPlan {
      * Judges the address as it is. Choosing an interface is left to a restore: if only that has become impossible, the address stays in
      * service, with a warning.
      */
-    static Decision check(Settings wanted, Seen seen) {
-        Decision restore = of(wanted, seen);
+    static Decision check(IpSettings wanted, ObservedLinks observed) {
+        Decision restore = of(wanted, observed);
         if (restore.obstacle().isEmpty() || wanted.link().isPresent()) {
             return restore;
         }
         Optional<Ip> ip = wanted.ip();
-        List<Link> inUse = ip.isPresent() ? seen.holding(ip.get()) : Placement.withOwn(seen);
+        List<Link> inUse = ip.isPresent() ? observed.holding(ip.get()) : Placement.withOwn(observed);
         return inUse.stream()
-                .filter(link -> of(wanted.on(link.name()), seen).presence() == Presence.IN_SERVICE)
+                .filter(link -> of(wanted.on(link.name()), observed).presence() == Presence.IN_SERVICE)
                 .findFirst()
                 .map(link -> Decision.of(
                         Presence.IN_SERVICE,
@@ -68,15 +68,15 @@ final class IpPlan {
                 .orElse(restore);
     }
 
-    static List<TakeOff> removal(Settings wanted, Seen seen) {
-        return seen.links().stream()
+    static List<TakeOff> removal(IpSettings wanted, ObservedLinks observed) {
+        return observed.links().stream()
                 .flatMap(link -> link.assignments(wanted.virtualIp()).stream()
                         .filter(it -> !it.is(State.DYNAMIC))
                         .map(it -> takeOff(link, it, it.ip() + " is on " + link.name())))
                 .toList();
     }
 
-    private static Decision real(Settings wanted, Place place) {
+    private static Decision real(IpSettings wanted, Place place) {
         List<Assignment> here = place.link().assignments(place.ip());
         if (here.isEmpty()) {
             return Decision.impossible(new KitException(
@@ -89,8 +89,8 @@ final class IpPlan {
         return unsettled.isPresent() ? unsettled.get() : Decision.of(Presence.IN_SERVICE, "");
     }
 
-    private static Decision virtual(Settings wanted, Place place, Seen seen) {
-        Optional<KitException> foreign = foreign(wanted, place, seen).or(() -> tooLong(wanted, place));
+    private static Decision virtual(IpSettings wanted, Place place, ObservedLinks observed) {
+        Optional<KitException> foreign = foreign(wanted, place, observed).or(() -> tooLong(wanted, place));
         if (foreign.isPresent()) {
             return Decision.impossible(foreign.get());
         }
@@ -119,7 +119,7 @@ final class IpPlan {
                 : Optional.empty();
     }
 
-    private static Decision again(Settings wanted, Place place, List<Assignment> here, String why) {
+    private static Decision again(IpSettings wanted, Place place, List<Assignment> here, String why) {
         List<IpChange> changes = new ArrayList<>();
         here.forEach(it -> changes.add(takeOff(place.link(), it, why)));
         changes.add(add(wanted, place, why));
@@ -127,7 +127,7 @@ final class IpPlan {
     }
 
     /** IPv4 allows both for a moment, which avoids a gap; IPv6 does not. */
-    private static Decision withPrefix(Settings wanted, Place place, List<Assignment> here) {
+    private static Decision withPrefix(IpSettings wanted, Place place, List<Assignment> here) {
         List<Assignment> others =
                 here.stream().filter(it -> it.prefix() != place.prefix()).toList();
         if (others.isEmpty()) {
@@ -143,8 +143,8 @@ final class IpPlan {
         return new Decision(Presence.IN_SERVICE, changes, Optional.empty(), why);
     }
 
-    private static Optional<KitException> foreign(Settings wanted, Place place, Seen seen) {
-        for (Link link : seen.holding(place.ip())) {
+    private static Optional<KitException> foreign(IpSettings wanted, Place place, ObservedLinks observed) {
+        for (Link link : observed.holding(place.ip())) {
             Assignment it = link.assignments(place.ip()).getFirst();
             if (it.is(State.DYNAMIC)) {
                 return refusal(
@@ -164,7 +164,7 @@ final class IpPlan {
         return Optional.empty();
     }
 
-    private static Optional<KitException> tooLong(Settings wanted, Place place) {
+    private static Optional<KitException> tooLong(IpSettings wanted, Place place) {
         return label(wanted, place.link())
                 .filter(label -> label.length() > LONGEST_LABEL)
                 .flatMap(label -> refusal(
@@ -173,12 +173,12 @@ final class IpPlan {
                         "shorten the parameter label"));
     }
 
-    private static Add add(Settings wanted, Place place, String why) {
+    private static Add add(IpSettings wanted, Place place, String why) {
         Detection detection = wanted.duplicateCheck() == Check.ON ? Detection.BY_KERNEL : Detection.NONE;
         return new Add(place.link().name(), place.ip(), place.prefix(), label(wanted, place.link()), detection, why);
     }
 
-    private static Optional<String> label(Settings wanted, Link link) {
+    private static Optional<String> label(IpSettings wanted, Link link) {
         return wanted.label().map(label -> link.name() + ":" + label);
     }
 
@@ -186,7 +186,7 @@ final class IpPlan {
         return new TakeOff(link.name(), it.ip(), it.prefix(), why);
     }
 
-    private static Optional<KitException> refusal(Settings wanted, String why, String next) {
+    private static Optional<KitException> refusal(IpSettings wanted, String why, String next) {
         return Optional.of(new KitException(Kind.DENIED, Placement.what(wanted), why, next));
     }
 

@@ -31,9 +31,9 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
     }
 
     @Override
-    public Seen look() throws KitException {
+    public ObservedLinks observe() throws KitException {
         String what = "the interfaces of this node were not read";
-        Ended ended = commands.run(look(what), "ip", "-j", "addr", "show");
+        Ended ended = commands.run(observe(what), "ip", "-j", "addr", "show");
         if (ended.exit() != 0) {
             throw new KitException(
                     Kind.BROKEN, what, ended.said(), "check that `ip -j addr` works here (iproute2 4.16 or newer)");
@@ -84,7 +84,7 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
     @Override
     public Optional<String> holder(String link, Ip ip) throws KitException {
         String what = "cannot check on the network of " + link + " whether another host has " + ip;
-        Ended ended = commands.run(look(what), "arping", "-D", "-c", "1", "-w", "1", "-I", link, ip.toString());
+        Ended ended = commands.run(observe(what), "arping", "-D", "-c", "1", "-w", "1", "-I", link, ip.toString());
         if (ended.exit() == 0) {
             return Optional.empty();
         }
@@ -140,14 +140,14 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
 
     /** Uses flush, which succeeds if the address does not exist; del does not. */
     @Override
-    public LetGoStep letGo(Ip ip) throws KitException {
+    public LetGoStep releaseStep(Ip ip) throws KitException {
         return new LetGoStep(commands.argv(
                 "address " + ip + " is not added",
                 "ip",
                 List.of(ip.isIpv6() ? "-6" : "-4", "addr", "flush", "to", ip + "/" + ip.hostPrefix())));
     }
 
-    private Call look(String what) {
+    private Call observe(String what) {
         return new Call(what, timeLeft.get(), Kind.TRANSIENT);
     }
 

@@ -1,9 +1,9 @@
 package io.genericark.ipaddress;
 
-import io.genericark.ipaddress.Seen.Ability;
-import io.genericark.ipaddress.Seen.Assignment;
-import io.genericark.ipaddress.Seen.Link;
-import io.genericark.ipaddress.Seen.State;
+import io.genericark.ipaddress.ObservedLinks.Ability;
+import io.genericark.ipaddress.ObservedLinks.Assignment;
+import io.genericark.ipaddress.ObservedLinks.Link;
+import io.genericark.ipaddress.ObservedLinks.State;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,14 +25,14 @@ final class LinksJson {
      *
      * @throws JacksonException if it has another form
      */
-    static Seen read(String text) {
+    static ObservedLinks read(String text) {
         List<Link> links = new ArrayList<>();
         for (JsonNode link : JSON.readTree(text)) {
             if (link.has("ifname")) {
                 links.add(link(link));
             }
         }
-        return new Seen(links);
+        return new ObservedLinks(links);
     }
 
     private static Link link(JsonNode link) {

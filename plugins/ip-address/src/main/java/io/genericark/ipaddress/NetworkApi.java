@@ -12,7 +12,7 @@ import java.util.Optional;
 interface NetworkApi {
 
     /** All interfaces and their addresses. */
-    Seen look() throws KitException;
+    ObservedLinks observe() throws KitException;
 
     /** Fails TRANSIENT if the address exists already. */
     void add(IpChange.Add change) throws KitException;
@@ -36,5 +36,5 @@ interface NetworkApi {
     void endAnnouncement(Ip ip);
 
     /** The release step that removes the address from any interface; idempotent. */
-    LetGoStep letGo(Ip ip) throws KitException;
+    LetGoStep releaseStep(Ip ip) throws KitException;
 }

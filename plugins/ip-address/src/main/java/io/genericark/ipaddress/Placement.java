@@ -2,12 +2,12 @@ package io.genericark.ipaddress;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.ipaddress.Seen.Ability;
-import io.genericark.ipaddress.Seen.Assignment;
-import io.genericark.ipaddress.Seen.Link;
-import io.genericark.ipaddress.Seen.State;
-import io.genericark.ipaddress.Settings.Check;
-import io.genericark.ipaddress.Settings.Mode;
+import io.genericark.ipaddress.IpSettings.Check;
+import io.genericark.ipaddress.IpSettings.Mode;
+import io.genericark.ipaddress.ObservedLinks.Ability;
+import io.genericark.ipaddress.ObservedLinks.Assignment;
+import io.genericark.ipaddress.ObservedLinks.Link;
+import io.genericark.ipaddress.ObservedLinks.State;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +25,10 @@ sealed interface Placement {
     /** On no interface, for this reason. */
     record Nowhere(KitException obstacle) implements Placement {}
 
-    static Placement of(Settings wanted, Seen seen) {
-        List<Link> fitting = fitting(wanted, seen);
+    static Placement of(IpSettings wanted, ObservedLinks observed) {
+        List<Link> fitting = fitting(wanted, observed);
         if (fitting.size() != 1) {
-            return fitting.isEmpty() ? none(wanted, seen) : several(wanted, fitting);
+            return fitting.isEmpty() ? none(wanted, observed) : several(wanted, fitting);
         }
         Link link = fitting.getFirst();
         Optional<Ip> ip = wanted.ip().or(() -> own(link));
@@ -38,30 +38,31 @@ sealed interface Placement {
     }
 
     /** Whether no interface has another address of the subnet, or the configured interface is missing. */
-    static boolean isUnmatched(Settings wanted, Seen seen) {
-        return fitting(wanted, seen).isEmpty();
+    static boolean isUnmatched(IpSettings wanted, ObservedLinks observed) {
+        return fitting(wanted, observed).isEmpty();
     }
 
-    private static List<Link> fitting(Settings wanted, Seen seen) {
+    private static List<Link> fitting(IpSettings wanted, ObservedLinks observed) {
         Optional<String> name = wanted.link();
         if (name.isPresent()) {
-            return seen.link(name.get()).stream().toList();
+            return observed.link(name.get()).stream().toList();
         }
         Optional<Ip> ip = wanted.ip();
-        List<Link> all = ip.isPresent() ? around(ip.get(), wanted, seen) : withOwn(seen);
+        List<Link> all = ip.isPresent() ? around(ip.get(), wanted, observed) : withOwn(observed);
         List<Link> up = all.stream().filter(link -> link.can(Ability.UP)).toList();
         return up.isEmpty() ? all : up; // one that is switched off is no alternative
     }
 
     /** The interfaces whose subnet matches the address with the longest prefix, ignoring the address itself; else those that have it. */
-    private static List<Link> around(Ip ip, Settings wanted, Seen seen) {
-        List<Link> holding = seen.holding(ip);
+    private static List<Link> around(Ip ip, IpSettings wanted, ObservedLinks observed) {
+        List<Link> holding = observed.holding(ip);
         if (wanted.mode() == Mode.REAL) {
             return holding;
         }
-        Optional<Integer> longest =
-                seen.links().stream().flatMap(link -> subnet(ip, link).stream()).max(Comparator.naturalOrder());
-        return longest.map(prefix -> seen.links().stream()
+        Optional<Integer> longest = observed.links().stream()
+                .flatMap(link -> subnet(ip, link).stream())
+                .max(Comparator.naturalOrder());
+        return longest.map(prefix -> observed.links().stream()
                         .filter(link -> subnet(ip, link).equals(Optional.of(prefix)))
                         .toList())
                 .orElse(holding);
@@ -75,8 +76,8 @@ sealed interface Placement {
     }
 
     /** The interfaces with an address of their own. */
-    static List<Link> withOwn(Seen seen) {
-        return seen.links().stream().filter(link -> own(link).isPresent()).toList();
+    static List<Link> withOwn(ObservedLinks observed) {
+        return observed.links().stream().filter(link -> own(link).isPresent()).toList();
     }
 
     /** The first address that other hosts can use to reach the node. */
@@ -88,14 +89,14 @@ sealed interface Placement {
     }
 
     /** The configured one, else that of the subnet, else the current one of the address, else that of a single address. */
-    private static int prefix(Settings wanted, Ip ip, Link link) {
+    private static int prefix(IpSettings wanted, Ip ip, Link link) {
         return wanted.prefix()
                 .or(() -> subnet(ip, link))
                 .or(() -> link.assignments(ip).stream().map(Assignment::prefix).findFirst())
                 .orElse(ip.hostPrefix());
     }
 
-    private static Placement fit(Settings wanted, Place place) {
+    private static Placement fit(IpSettings wanted, Place place) {
         Link link = place.link();
         if (!link.can(Ability.UP)) {
             return unfit(
@@ -111,12 +112,12 @@ sealed interface Placement {
                         "check its cable and switch port, or set link-check=false");
     }
 
-    private static Placement none(Settings wanted, Seen seen) {
+    private static Placement none(IpSettings wanted, ObservedLinks observed) {
         Optional<String> name = wanted.link();
         if (name.isPresent()) {
             return nowhere(
                     wanted,
-                    "this node has no interface " + name.get() + ", only " + names(seen.links()),
+                    "this node has no interface " + name.get() + ", only " + names(observed.links()),
                     "correct the parameter interface, for this node only if necessary");
         }
         if (wanted.mode() == Mode.REAL) {
@@ -130,23 +131,23 @@ sealed interface Placement {
                 "correct the parameter ip, or set the parameter interface");
     }
 
-    private static Placement several(Settings wanted, List<Link> found) {
+    private static Placement several(IpSettings wanted, List<Link> found) {
         return nowhere(
                 wanted,
                 "several interfaces of this node match: " + names(found),
                 "set the parameter interface, for this node only if necessary");
     }
 
-    private static Placement unfit(Settings wanted, String why, String next) {
+    private static Placement unfit(IpSettings wanted, String why, String next) {
         return new Nowhere(new KitException(Kind.BROKEN, what(wanted), why, next));
     }
 
-    private static Placement nowhere(Settings wanted, String why, String next) {
+    private static Placement nowhere(IpSettings wanted, String why, String next) {
         return new Nowhere(new KitException(Kind.DENIED, what(wanted), why, next));
     }
 
     /** What failed, for obstacles and exceptions. */
-    static String what(Settings wanted) {
+    static String what(IpSettings wanted) {
         return wanted.ip().map(ip -> "address " + ip).orElse("this node's own address") + " is not in service here";
     }
 

@@ -4,9 +4,9 @@
  * <p>Read {@code IpPlan} first: it defines the desired state, what is refused, and what a remove deletes.
  *
  * <ul>
- *   <li>{@link io.genericark.ipaddress.IpAddressKit}: the kit and its actions. {@code Restoring}: its restore.
+ *   <li>{@link io.genericark.ipaddress.IpAddressKit}: the kit and its actions. {@code RestoreRun}: its restore.
  *       {@code Examination}: its preflight.
- *   <li>{@code Settings}: the parameters. {@code Seen}: the observed state. {@code IpChange}: the possible writes.
+ *   <li>{@code IpSettings}: the parameters. {@code ObservedLinks}: the observed state. {@code IpChange}: the possible writes.
  *   <li>{@code IpPlan}: plans the changes and returns a {@code Decision}; {@code Placement}: finds the interface. Pure.
  *   <li>{@code NetworkApi}: access to the network; {@code IpRoute2}: its implementation, with {@code Commands},
  *       {@code LinksJson} and {@code Announcers}.

@@ -122,19 +122,19 @@ abstract class IpAddressKitContract extends RecoveryKitContract {
 
     @Test
     @DisplayName("the let-go step takes the address off and nothing else, and can be done again")
-    void letGo() throws KitException {
+    void release() throws KitException {
         kit.restore(resource);
         var step = resource.letGoSteps().getFirst();
-        TwoHosts.letGo(step);
+        TwoHosts.release(step);
         assertThat(places()).isEmpty();
         assertThat(kit.quickCheck(resource)).isInstanceOf(Health.Failed.class);
         assertThat(hosts.onNode("addr", "show")).contains("10.91.0.1/24").contains("fd91::1/64");
-        TwoHosts.letGo(step);
+        TwoHosts.release(step);
     }
 
     @Test
     @DisplayName("the let-go step is named before the address is added")
-    void letGoFirst() {
+    void releaseFirst() {
         ContractContext closed = resource.closed();
 
         assertThatThrownBy(() -> kit.restore(closed)).isInstanceOf(KitException.class);
@@ -214,7 +214,7 @@ abstract class IpAddressKitContract extends RecoveryKitContract {
     String places() {
         Ip ip = Ip.parse(vip());
         StringBuilder places = new StringBuilder();
-        for (var link : hosts.seen().holding(ip)) {
+        for (var link : hosts.observed().holding(ip)) {
             link.assignments(ip)
                     .forEach(it ->
                             places.append(link.name()).append(' ').append(it).append(' '));

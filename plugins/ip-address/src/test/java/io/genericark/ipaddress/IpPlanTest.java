@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
-import io.genericark.ipaddress.Seen.Ability;
-import io.genericark.ipaddress.Seen.Assignment;
-import io.genericark.ipaddress.Seen.Link;
-import io.genericark.ipaddress.Seen.State;
+import io.genericark.ipaddress.ObservedLinks.Ability;
+import io.genericark.ipaddress.ObservedLinks.Assignment;
+import io.genericark.ipaddress.ObservedLinks.Link;
+import io.genericark.ipaddress.ObservedLinks.State;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -97,10 +97,10 @@ class IpPlanTest {
             })
     void virtual(@Nullable String links, String parameters, @Nullable String restore, @Nullable String remove)
             throws KitException {
-        Settings wanted = settings(parameters);
-        Seen seen = seen(String.valueOf(links));
-        assertThat(told(IpPlan.of(wanted, seen))).isEqualTo(restore);
-        assertThat(told(List.copyOf(IpPlan.removal(wanted, seen)))).isEqualTo(remove == null ? "" : remove);
+        IpSettings wanted = settings(parameters);
+        ObservedLinks observed = observed(String.valueOf(links));
+        assertThat(told(IpPlan.of(wanted, observed))).isEqualTo(restore);
+        assertThat(told(List.copyOf(IpPlan.removal(wanted, observed)))).isEqualTo(remove == null ? "" : remove);
     }
 
     @ParameterizedTest(name = "[{0}] {1} -> {2}")
@@ -128,7 +128,7 @@ class IpPlanTest {
                 "eth0=fd00::1/64*duplicate                     | ip=fd00::1              | DUPLICATE",
             })
     void real(String links, String parameters, String expected) throws KitException {
-        assertThat(told(IpPlan.of(settings("mode=real " + parameters), seen(links))))
+        assertThat(told(IpPlan.of(settings("mode=real " + parameters), observed(links))))
                 .isEqualTo(expected);
     }
 
@@ -154,7 +154,7 @@ class IpPlanTest {
             })
     void whatIsInServiceStaysSoWhenOnlyARestoreWouldFail(
             String links, String parameters, String presence, String reason) throws KitException {
-        Decision now = IpPlan.check(settings(parameters), seen(links));
+        Decision now = IpPlan.check(settings(parameters), observed(links));
         assertThat(now.presence()).hasToString(presence);
         assertThat(now.reason()).contains(reason);
         assertThat(now.reason().contains("the next restore needs the parameter interface"))
@@ -209,17 +209,17 @@ class IpPlanTest {
         };
     }
 
-    private static Settings settings(String parameters) throws KitException {
+    private static IpSettings settings(String parameters) throws KitException {
         Map<String, String> given = new HashMap<>();
         for (String parameter : parameters.split(" ", -1)) {
             String[] parts = parameter.split("=", 2);
             given.put(parts[0], parts[1]);
         }
-        return Settings.of(Parameters.of(Settings.SPECS, given));
+        return IpSettings.of(Parameters.of(IpSettings.SPECS, given));
     }
 
-    private static Seen seen(String links) {
-        return new Seen(
+    private static ObservedLinks observed(String links) {
+        return new ObservedLinks(
                 Arrays.stream(links.split(" ", -1)).map(IpPlanTest::link).toList());
     }
 

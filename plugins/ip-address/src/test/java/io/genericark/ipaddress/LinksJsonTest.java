@@ -3,8 +3,8 @@ package io.genericark.ipaddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.ipaddress.Seen.Ability;
-import io.genericark.ipaddress.Seen.State;
+import io.genericark.ipaddress.ObservedLinks.Ability;
+import io.genericark.ipaddress.ObservedLinks.State;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,30 +32,30 @@ class LinksJsonTest {
     @Test
     @DisplayName("interfaces are read with what they are able to do")
     void links() {
-        Seen seen = LinksJson.read(SAMPLE);
-        assertThat(seen.links()).extracting(Seen.Link::name).containsExactly("lo", "eth0", "eth1", "tun0");
-        assertThat(seen.link("lo").orElseThrow().abilities()).containsOnly(Ability.UP, Ability.CARRIER);
-        assertThat(seen.link("eth0").orElseThrow().abilities()).containsOnly(Ability.values());
-        assertThat(seen.link("enp0s5")).isEqualTo(seen.link("eth0"));
-        assertThat(seen.link("eth1").orElseThrow().abilities()).containsOnly(Ability.UP, Ability.NEIGHBOURS);
-        assertThat(seen.link("tun0").orElseThrow().abilities()).isEmpty();
-        assertThat(seen.hasHardware("06:D9:F1:F8:A8:07")).isTrue();
+        ObservedLinks observed = LinksJson.read(SAMPLE);
+        assertThat(observed.links()).extracting(ObservedLinks.Link::name).containsExactly("lo", "eth0", "eth1", "tun0");
+        assertThat(observed.link("lo").orElseThrow().abilities()).containsOnly(Ability.UP, Ability.CARRIER);
+        assertThat(observed.link("eth0").orElseThrow().abilities()).containsOnly(Ability.values());
+        assertThat(observed.link("enp0s5")).isEqualTo(observed.link("eth0"));
+        assertThat(observed.link("eth1").orElseThrow().abilities()).containsOnly(Ability.UP, Ability.NEIGHBOURS);
+        assertThat(observed.link("tun0").orElseThrow().abilities()).isEmpty();
+        assertThat(observed.hasHardware("06:D9:F1:F8:A8:07")).isTrue();
     }
 
     @Test
     @DisplayName("addresses are read with what the kernel says of them")
     void addresses() {
-        Seen seen = LinksJson.read(SAMPLE);
-        assertThat(seen.link("eth0").orElseThrow().assignments())
-                .extracting(Seen.Assignment::states)
+        ObservedLinks observed = LinksJson.read(SAMPLE);
+        assertThat(observed.link("eth0").orElseThrow().assignments())
+                .extracting(ObservedLinks.Assignment::states)
                 .containsExactly(
                         Set.of(State.DYNAMIC),
                         Set.of(State.SECONDARY),
                         Set.of(State.DUPLICATE, State.TENTATIVE),
                         Set.of(State.TEMPORARY, State.DYNAMIC),
                         Set.of(State.LOCAL));
-        assertThat(seen.holding(Ip.parse("10.8.0.1")))
-                .extracting(Seen.Link::name)
+        assertThat(observed.holding(Ip.parse("10.8.0.1")))
+                .extracting(ObservedLinks.Link::name)
                 .containsExactly("tun0");
     }
 

@@ -110,13 +110,13 @@ final class TwoHosts implements AutoCloseable {
     }
 
     /** What the node's interfaces are now. */
-    Seen seen() {
+    ObservedLinks observed() {
         return LinksJson.read(onNode("-j", "addr", "show"));
     }
 
     /** What the node's interfaces have, but for the addresses that the kernel makes by itself at its leisure. */
     List<String> addresses() {
-        return seen().links().stream()
+        return observed().links().stream()
                 .flatMap(link -> link.assignments().stream()
                         .filter(it -> !it.ip().value().isLinkLocalAddress())
                         .map(it -> link.name() + " " + it))
@@ -153,7 +153,7 @@ final class TwoHosts implements AutoCloseable {
     }
 
     /** Does a let-go step as the guard does: in another environment, without a shell. */
-    static void letGo(LetGoStep step) {
+    static void release(LetGoStep step) {
         ProcessBuilder builder = new ProcessBuilder(step.command()).redirectErrorStream(true);
         builder.environment().clear();
         finish(builder);

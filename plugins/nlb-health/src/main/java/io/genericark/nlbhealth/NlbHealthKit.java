@@ -12,10 +12,10 @@ import io.genericark.api.Warmable;
 import io.genericark.aws.AwsClients;
 import io.genericark.aws.Parallel;
 import io.genericark.aws.Pause;
-import io.genericark.aws.Rehearsal;
-import io.genericark.nlbhealth.Settings.Group;
-import io.genericark.nlbhealth.Settings.Protocol;
-import io.genericark.nlbhealth.Settings.Reply;
+import io.genericark.aws.WarmUpClients;
+import io.genericark.nlbhealth.NlbHealthSettings.Group;
+import io.genericark.nlbhealth.NlbHealthSettings.Protocol;
+import io.genericark.nlbhealth.NlbHealthSettings.Reply;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -38,7 +38,11 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, Warmable {
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(20));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
-            "nlb-health", "0.1.0", "Answers a load balancer's probes on the active node.", Settings.SPECS, TIMEOUTS);
+            "nlb-health",
+            "0.1.0",
+            "Answers a load balancer's probes on the active node.",
+            NlbHealthSettings.SPECS,
+            TIMEOUTS);
     private static final Duration PROBE_AT_MOST = Duration.ofSeconds(5);
     private static final Duration RESERVE = Duration.ofSeconds(1);
 
@@ -65,14 +69,14 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, Warmable {
 
     @Override
     public void warmUp() throws KitException {
-        try (Rehearsal aws = new Rehearsal()) {
-            NlbHealthRehearsal.run(aws);
+        try (WarmUpClients aws = new WarmUpClients()) {
+            NlbHealthWarmUp.run(aws);
         }
     }
 
     @Override
     public void restore(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        NlbHealthSettings settings = NlbHealthSettings.of(ctx.parameters());
         ProbeListener listener = answering(ctx, settings.reply());
         if (settings.waitForProbe().isPositive()) {
             awaitProbe(ctx, settings, listener);
@@ -81,7 +85,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, Warmable {
 
     @Override
     public void recover(KitContext ctx) throws KitException {
-        var _ = answering(ctx, Settings.of(ctx.parameters()).reply());
+        var _ = answering(ctx, NlbHealthSettings.of(ctx.parameters()).reply());
     }
 
     @Override
@@ -91,7 +95,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, Warmable {
 
     @Override
     public Health quickCheck(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        NlbHealthSettings settings = NlbHealthSettings.of(ctx.parameters());
         Health health = own(ctx, settings.reply());
         if (!(health instanceof Health.Healthy)) {
             return health;
@@ -115,7 +119,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, Warmable {
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+        NlbHealthSettings settings = NlbHealthSettings.of(ctx.parameters());
         List<Finding> findings = new ArrayList<>();
         findings.add(
                 isOpen(ctx.tag(), settings.reply())
@@ -207,7 +211,8 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, Warmable {
         }
     }
 
-    private static void awaitProbe(KitContext ctx, Settings settings, ProbeListener listener) throws KitException {
+    private static void awaitProbe(KitContext ctx, NlbHealthSettings settings, ProbeListener listener)
+            throws KitException {
         Duration atMost = shorter(settings.waitForProbe(), ctx.timeLeft().minus(RESERVE));
         try {
             if (!listener.awaitProbe(atMost)) {

@@ -4,7 +4,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.Pause;
-import io.genericark.nlbhealth.Settings.Reply;
+import io.genericark.nlbhealth.NlbHealthSettings.Reply;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

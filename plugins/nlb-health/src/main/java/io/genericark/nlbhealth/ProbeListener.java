@@ -13,7 +13,7 @@ interface ProbeListener extends AutoCloseable {
      * @param tls the certificate, for HTTPS only
      * @throws IOException if the port cannot be opened
      */
-    static ProbeListener open(Settings.Reply reply, Optional<Tls> tls) throws IOException {
+    static ProbeListener open(NlbHealthSettings.Reply reply, Optional<Tls> tls) throws IOException {
         return switch (reply.protocol()) {
             case TCP -> new TcpListener(reply);
             case HTTP, HTTPS -> new HttpListener(reply, tls);

@@ -20,7 +20,7 @@ record SdkTargetApi(ElasticLoadBalancingV2Client client, CallBounds bounds) impl
     private static final String TRAFFIC_PORT = "traffic-port";
 
     @Override
-    public List<TargetState> health(Settings.Group group) throws KitException {
+    public List<TargetState> health(NlbHealthSettings.Group group) throws KitException {
         return AwsCall.read(
                         "elasticloadbalancing:DescribeTargetHealth",
                         group.region(),
@@ -35,7 +35,7 @@ record SdkTargetApi(ElasticLoadBalancingV2Client client, CallBounds bounds) impl
     }
 
     @Override
-    public GroupCheck check(Settings.Group group) throws KitException {
+    public GroupCheck check(NlbHealthSettings.Group group) throws KitException {
         List<TargetGroup> found = AwsCall.read(
                         "elasticloadbalancing:DescribeTargetGroups",
                         group.region(),

@@ -1,7 +1,7 @@
 package io.genericark.nlbhealth;
 
 import io.genericark.api.Health;
-import io.genericark.nlbhealth.Settings.Reply;
+import io.genericark.nlbhealth.NlbHealthSettings.Reply;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

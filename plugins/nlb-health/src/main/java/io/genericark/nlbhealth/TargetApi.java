@@ -8,10 +8,10 @@ import java.util.Optional;
 interface TargetApi {
 
     /** The targets of the group and their health. */
-    List<TargetState> health(Settings.Group group) throws KitException;
+    List<TargetState> health(NlbHealthSettings.Group group) throws KitException;
 
     /** How the group probes its targets. */
-    GroupCheck check(Settings.Group group) throws KitException;
+    GroupCheck check(NlbHealthSettings.Group group) throws KitException;
 
     /**
      * One target as the load balancer sees it.

@@ -5,7 +5,7 @@ import io.genericark.api.KitException;
 import io.genericark.aws.AwsClients;
 import io.genericark.aws.CallBounds;
 import io.genericark.aws.InstanceMetadata;
-import io.genericark.nlbhealth.Settings.Group;
+import io.genericark.nlbhealth.NlbHealthSettings.Group;
 import io.genericark.nlbhealth.TargetApi.TargetState;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,11 +22,11 @@ import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalanci
  */
 final class TargetWatch {
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(30);
 
-    private record Look(Group group, Instant at, Optional<String> warning) {}
+    private record Reading(Group group, Instant at, Optional<String> warning) {}
 
-    private final Map<String, Look> looks = new ConcurrentHashMap<>();
+    private final Map<String, Reading> readings = new ConcurrentHashMap<>();
     private final AwsClients clients;
     private final InstanceMetadata metadata = new InstanceMetadata();
     private final Map<String, String> environment;
@@ -40,20 +40,20 @@ final class TargetWatch {
 
     /** The current warning, if any; cached for half a minute. Blocks for one API call at most. */
     Optional<String> warning(KitContext ctx, Group group) {
-        Look before = looks.get(ctx.tag());
+        Reading before = readings.get(ctx.tag());
         if (before != null
                 && before.group().equals(group)
-                && clock.instant().isBefore(before.at().plus(LOOK_EVERY))) {
+                && clock.instant().isBefore(before.at().plus(CHECK_EVERY))) {
             return before.warning();
         }
-        Optional<String> warning = look(ctx, group);
-        looks.put(ctx.tag(), new Look(group, clock.instant(), warning));
+        Optional<String> warning = read(ctx, group);
+        readings.put(ctx.tag(), new Reading(group, clock.instant(), warning));
         return warning;
     }
 
     /** Drops the cached result. */
     void forget(String tag) {
-        looks.remove(tag);
+        readings.remove(tag);
     }
 
     /** The targets that stand for this node. */
@@ -81,7 +81,7 @@ final class TargetWatch {
                         .instance();
     }
 
-    private Optional<String> look(KitContext ctx, Group group) {
+    private Optional<String> read(KitContext ctx, Group group) {
         try {
             List<TargetState> own = own(ctx, group);
             if (own.isEmpty()) {

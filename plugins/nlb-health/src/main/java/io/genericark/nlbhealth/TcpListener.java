@@ -20,7 +20,7 @@ final class TcpListener implements ProbeListener {
     private final Thread thread;
     private final CountDownLatch probed = new CountDownLatch(1);
 
-    TcpListener(Settings.Reply reply) throws IOException {
+    TcpListener(NlbHealthSettings.Reply reply) throws IOException {
         this.socket = new ServerSocket();
         try {
             socket.bind(reply.place(), BACKLOG);

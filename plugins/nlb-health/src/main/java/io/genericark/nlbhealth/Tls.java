@@ -2,7 +2,7 @@ package io.genericark.nlbhealth;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.nlbhealth.Settings.PemFiles;
+import io.genericark.nlbhealth.NlbHealthSettings.PemFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ record Tls(SSLContext context, Certificate own) {
      *
      * @throws KitException DENIED if they are invalid
      */
-    static Optional<Tls> of(Settings.Reply reply) throws KitException {
+    static Optional<Tls> of(NlbHealthSettings.Reply reply) throws KitException {
         try {
             return reply.pem().isPresent() ? Optional.of(read(reply.pem().get())) : Optional.empty();
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {

@@ -4,12 +4,12 @@
  * <p>Read {@code NlbHealthKit} first: it manages the open ports.
  *
  * <ul>
- *   <li>{@code Settings}: the parameters.
+ *   <li>{@code NlbHealthSettings}: the parameters.
  *   <li>{@code ProbeListener}: an open port; {@code TcpListener} and {@code HttpListener} are the two kinds. {@code Tls} reads the
  *       certificate of HTTPS, {@code PortBinding} opens a port or explains why it cannot, {@code SelfProbe} is the check.
  *   <li>{@code TargetWatch}: how the load balancer sees this node, through {@code TargetApi}: the two API calls, implemented by
  *       {@code SdkTargetApi} with the AWS SDK. Only resources with a target group need AWS at all.
- *   <li>{@code NlbHealthPreflight}: the preflight; {@code NlbHealthRehearsal}: the warm-up.
+ *   <li>{@code NlbHealthPreflight}: the preflight; {@code NlbHealthWarmUp}: the warm-up.
  * </ul>
  */
 @NullMarked

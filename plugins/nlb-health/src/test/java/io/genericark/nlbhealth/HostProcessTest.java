@@ -76,8 +76,8 @@ class HostProcessTest {
                     "protocol", "https",
                     "certificate", own.certificate().toString(),
                     "key", own.key().toString());
-            Settings.Reply reply =
-                    Settings.of(Parameters.of(Settings.SPECS, given)).reply();
+            NlbHealthSettings.Reply reply = NlbHealthSettings.of(Parameters.of(NlbHealthSettings.SPECS, given))
+                    .reply();
             assertThat(SelfProbe.of(reply, Tls.of(reply), Duration.ofMinutes(1)))
                     .isEqualTo(Health.healthy());
             assertThat(host.process().isAlive()).isTrue();

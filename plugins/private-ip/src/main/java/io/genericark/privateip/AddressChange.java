@@ -13,10 +13,11 @@ import java.util.Optional;
 sealed interface AddressChange extends Change {
 
     /** Assigns the address to this node's interface. AWS takes it from any other interface in the same call. */
-    record Assignment(String region, IpAddress ip, Optional<Seen.Interface> from, EniId to) implements AddressChange {
+    record Assignment(String region, IpAddress ip, Optional<ObservedInterface.Interface> from, EniId to)
+            implements AddressChange {
         @Override
         public Step step() {
-            String holder = from.map(Seen.Interface::toString).orElse("no interface");
+            String holder = from.map(ObservedInterface.Interface::toString).orElse("no interface");
             return new Step(
                     region + " " + ip,
                     holder + " -> " + to,

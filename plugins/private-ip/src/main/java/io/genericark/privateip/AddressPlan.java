@@ -8,9 +8,9 @@ import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
 import io.genericark.privateip.AddressChange.Arrival;
 import io.genericark.privateip.AddressChange.Assignment;
-import io.genericark.privateip.Seen.Interface;
-import io.genericark.privateip.Seen.Location;
-import io.genericark.privateip.Seen.Metadata;
+import io.genericark.privateip.ObservedInterface.Interface;
+import io.genericark.privateip.ObservedInterface.Location;
+import io.genericark.privateip.ObservedInterface.Metadata;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -28,20 +28,23 @@ final class AddressPlan {
 
     private AddressPlan() {}
 
-    static Reconciliation<AddressChange> of(IpAddress ip, Seen seen) {
-        Optional<KitException> obstacle = foreign(ip, seen).or(() -> obstacle(ip, seen));
+    static Reconciliation<AddressChange> of(IpAddress ip, ObservedInterface observed) {
+        Optional<KitException> obstacle = foreign(ip, observed).or(() -> obstacle(ip, observed));
         if (obstacle.isPresent()) {
             return Reconciliation.impossible(ServiceState.OUT_OF_SERVICE, obstacle.get());
         }
-        Arrival arrival = new Arrival(seen.region(), ip, seen.own().id());
-        return switch (seen.location()) {
+        Arrival arrival = new Arrival(observed.region(), ip, observed.own().id());
+        return switch (observed.location()) {
             case Location.Elsewhere it ->
                 pending(List.of(
                         new Assignment(
-                                seen.region(), ip, it.holder(), seen.own().id()),
+                                observed.region(),
+                                ip,
+                                it.holder(),
+                                observed.own().id()),
                         arrival));
             case Location.Here _ ->
-                switch (seen.metadata()) {
+                switch (observed.metadata()) {
                     case Metadata.Addresses it ->
                         it.listed().contains(ip) ? inService(List.of()) : pending(List.of(arrival));
                     case Metadata.Unreadable it ->
@@ -59,22 +62,22 @@ final class AddressPlan {
         return new Reconciliation<>(ServiceState.IN_SERVICE, List.of(), List.of(), remarks);
     }
 
-    private static Optional<KitException> foreign(IpAddress ip, Seen seen) {
-        boolean unlisted =
-                seen.metadata() instanceof Metadata.Addresses it && it.listed().isEmpty();
-        return unlisted || seen.own().instance().isEmpty()
+    private static Optional<KitException> foreign(IpAddress ip, ObservedInterface observed) {
+        boolean unlisted = observed.metadata() instanceof Metadata.Addresses it
+                && it.listed().isEmpty();
+        return unlisted || observed.own().instance().isEmpty()
                 ? refusal(
                         ip,
-                        seen.own() + " is not attached to this instance",
+                        observed.own() + " is not attached to this instance",
                         "attach it, or set the parameter eni for each node: NODE/eni=eni-...")
                 : Optional.empty();
     }
 
-    private static Optional<KitException> obstacle(IpAddress ip, Seen seen) {
-        return switch (seen.location()) {
-            case Location.Here _ -> immovable(ip, seen.own());
+    private static Optional<KitException> obstacle(IpAddress ip, ObservedInterface observed) {
+        return switch (observed.location()) {
+            case Location.Here _ -> immovable(ip, observed.own());
             case Location.Elsewhere(CidrBlock subnet, Optional<Interface> holder) ->
-                unusable(ip, seen.own(), subnet).or(() -> holder.flatMap(it -> immovable(ip, it)));
+                unusable(ip, observed.own(), subnet).or(() -> holder.flatMap(it -> immovable(ip, it)));
         };
     }
 

@@ -14,21 +14,21 @@ import io.genericark.aws.Pause;
 import io.genericark.aws.PolicySimulation;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
-import io.genericark.aws.Rehearsal;
-import io.genericark.privateip.Seen.Metadata;
+import io.genericark.aws.WarmUpClients;
+import io.genericark.privateip.ObservedInterface.Metadata;
 import java.time.Duration;
 import java.util.List;
 import org.pf4j.Extension;
 
 /** The kit {@code private-ip}. In service means that the address is a secondary private address of this node's network interface. */
 @Extension
-public final class PrivateIpKit extends ReconcilingKit<Seen, AddressChange> implements Preflight {
+public final class PrivateIpKit extends ReconcilingKit<ObservedInterface, AddressChange> implements Preflight {
 
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "private-ip",
             "0.1.0",
             "Moves a secondary private address to this node's network interface, within one subnet.",
-            Settings.SPECS,
+            PrivateIpSettings.SPECS,
             new ActionTimeouts(
                     Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60)));
 
@@ -61,11 +61,14 @@ public final class PrivateIpKit extends ReconcilingKit<Seen, AddressChange> impl
     /** AssignPrivateIpAddresses has no dry run, so this asks IAM whether it is allowed. */
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, seen -> {
-            PolicySimulation iam =
-                    node.simulation(Settings.of(ctx.parameters()).node(), seen.region(), CallBounds.of(ctx));
+        return examine(ctx, observed -> {
+            PolicySimulation iam = node.simulation(
+                    PrivateIpSettings.of(ctx.parameters()).node(), observed.region(), CallBounds.of(ctx));
             String eni = "ec2:%s:%s:network-interface/%s"
-                    .formatted(seen.region(), seen.own().account(), seen.own().id());
+                    .formatted(
+                            observed.region(),
+                            observed.own().account(),
+                            observed.own().id());
             return List.of(
                     Parallel.call(ctx.timeLeft(), "the policy simulation", () -> iam.of(InterfaceApi.ASSIGN, eni)));
         });
@@ -77,30 +80,33 @@ public final class PrivateIpKit extends ReconcilingKit<Seen, AddressChange> impl
     }
 
     @Override
-    protected void rehearse(Rehearsal aws) throws KitException {
-        AddressRehearsal.run(aws);
+    protected void warmUp(WarmUpClients aws) throws KitException {
+        AddressWarmUp.run(aws);
         node.warmUp();
     }
 
     @Override
-    protected Seen glance(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+    protected ObservedInterface glance(KitContext ctx) throws KitException {
+        PrivateIpSettings settings = PrivateIpSettings.of(ctx.parameters());
         EniId eni = node.eni(settings.node());
         String region = node.region(settings.node());
         InterfaceApi api = api(ctx, region);
-        Seen.Interface own = api.networkInterface(eni);
-        return new Seen(region, own, api.locate(settings.ip(), own), new Metadata.Skipped());
+        ObservedInterface.Interface own = api.networkInterface(eni);
+        return new ObservedInterface(region, own, api.locate(settings.ip(), own), new Metadata.Skipped());
     }
 
     @Override
-    protected Seen observe(KitContext ctx) throws KitException {
-        Seen seen = glance(ctx);
-        return new Seen(
-                seen.region(), seen.own(), seen.location(), metadata(Settings.of(ctx.parameters()), seen.own()));
+    protected ObservedInterface observe(KitContext ctx) throws KitException {
+        ObservedInterface observed = glance(ctx);
+        return new ObservedInterface(
+                observed.region(),
+                observed.own(),
+                observed.location(),
+                metadata(PrivateIpSettings.of(ctx.parameters()), observed.own()));
     }
 
     /** With the parameters eni and region, the kit works without the metadata service. */
-    private Metadata metadata(Settings settings, Seen.Interface own) {
+    private Metadata metadata(PrivateIpSettings settings, ObservedInterface.Interface own) {
         try {
             return new Metadata.Addresses(node.addressesOf(settings.node(), own.mac()));
         } catch (KitException e) {
@@ -109,8 +115,8 @@ public final class PrivateIpKit extends ReconcilingKit<Seen, AddressChange> impl
     }
 
     @Override
-    protected Reconciliation<AddressChange> plan(Parameters wanted, Seen seen) throws KitException {
-        return AddressPlan.of(Settings.of(wanted).ip(), seen);
+    protected Reconciliation<AddressChange> plan(Parameters wanted, ObservedInterface observed) throws KitException {
+        return AddressPlan.of(PrivateIpSettings.of(wanted).ip(), observed);
     }
 
     @Override
@@ -122,6 +128,6 @@ public final class PrivateIpKit extends ReconcilingKit<Seen, AddressChange> impl
     }
 
     private InterfaceApi api(KitContext ctx, String region) throws KitException {
-        return new InterfaceApi(node.ec2(Settings.of(ctx.parameters()).node(), region, CallBounds.of(ctx)));
+        return new InterfaceApi(node.ec2(PrivateIpSettings.of(ctx.parameters()).node(), region, CallBounds.of(ctx)));
     }
 }

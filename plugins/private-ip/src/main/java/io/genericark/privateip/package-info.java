@@ -5,8 +5,8 @@
  *
  * <ul>
  *   <li>{@link io.genericark.privateip.PrivateIpKit}: the kit.
- *   <li>{@code Settings}: the parameters. {@code Seen}: the observed state. {@code AddressChange}: the steps of a plan.
- *   <li>{@code InterfaceApi}: the EC2 calls, the only class here that uses the AWS SDK. {@code AddressRehearsal}: their warm-up.
+ *   <li>{@code PrivateIpSettings}: the parameters. {@code ObservedInterface}: the observed state. {@code AddressChange}: the steps of a plan.
+ *   <li>{@code InterfaceApi}: the EC2 calls, the only class here that uses the AWS SDK. {@code AddressWarmUp}: their warm-up.
  * </ul>
  */
 @NullMarked

@@ -7,8 +7,8 @@ import io.genericark.aws.EniId;
 import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
-import io.genericark.privateip.Seen.Location;
-import io.genericark.privateip.Seen.Metadata;
+import io.genericark.privateip.ObservedInterface.Location;
+import io.genericark.privateip.ObservedInterface.Metadata;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -46,11 +46,11 @@ final class AddressPlanTest {
     }
 
     private static Reconciliation<AddressChange> plan(Location location, Metadata metadata) {
-        return AddressPlan.of(IP, new Seen("us-east-1", eni(false), location, metadata));
+        return AddressPlan.of(IP, new ObservedInterface("us-east-1", eni(false), location, metadata));
     }
 
-    private static Seen.Interface eni(boolean managed) {
-        return new Seen.Interface(
+    private static ObservedInterface.Interface eni(boolean managed) {
+        return new ObservedInterface.Interface(
                 new EniId("eni-1"), "1", "vpc-1", "subnet-1", "mac", PRIMARY, List.of(), Optional.of("i-1"), managed);
     }
 }

@@ -30,7 +30,7 @@ final class PrivateIpFaultsTest extends FaultsContract {
     }
 
     @Override
-    protected String look() {
+    protected String readAction() {
         return "DescribeNetworkInterfaces";
     }
 

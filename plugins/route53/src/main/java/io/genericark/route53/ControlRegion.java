@@ -31,7 +31,7 @@ final class ControlRegion {
     }
 
     /** The region for a resource; may ask the metadata service. */
-    String of(Settings settings) throws KitException {
+    String of(Route53Settings settings) throws KitException {
         Optional<String> given = settings.region();
         if (given.isPresent()) {
             return given.get();
@@ -40,7 +40,7 @@ final class ControlRegion {
         return own != null ? ofPartition(own) : byMetadata(settings);
     }
 
-    private String byMetadata(Settings settings) throws KitException {
+    private String byMetadata(Route53Settings settings) throws KitException {
         Long silent = silentSince;
         if (silent != null && nanoTime.getAsLong() - silent < ASK_AGAIN.toNanos()) {
             return USUAL;

@@ -2,7 +2,7 @@ package io.genericark.route53;
 
 import io.genericark.api.KitException;
 import io.genericark.aws.IpAddress;
-import io.genericark.route53.Settings.ZoneName;
+import io.genericark.route53.Route53Settings.ZoneName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class KnownZones {
      *
      * @throws KitException DENIED if there is none, or if the choice is not clear
      */
-    Found find(Settings settings, IpAddress address, DnsApi api) throws KitException {
+    Found find(Route53Settings settings, IpAddress address, DnsApi api) throws KitException {
         return switch (settings.zone()) {
             case ZoneName.Id(String id) -> new Found(id, Optional.empty());
             case ZoneName.Name name -> {
@@ -43,7 +43,7 @@ final class KnownZones {
         };
     }
 
-    private static Found choose(Settings settings, ZoneName.Name name, IpAddress address, DnsApi api)
+    private static Found choose(Route53Settings settings, ZoneName.Name name, IpAddress address, DnsApi api)
             throws KitException {
         List<Zone> all = api.zones(name.value());
         List<Zone> matches = ZoneChoice.matches(name.value(), name.visibility(), all);
@@ -67,13 +67,13 @@ final class KnownZones {
     }
 
     /** Drops the cached zone, because it did not work. */
-    void forget(Settings settings) {
+    void forget(Route53Settings settings) {
         if (settings.zone() instanceof ZoneName.Name name) {
             zones.remove(key(settings, name));
         }
     }
 
-    private static Key key(Settings settings, ZoneName.Name name) {
+    private static Key key(Route53Settings settings, ZoneName.Name name) {
         return new Key(
                 settings.region().orElse("")
                         + settings.endpoint().map(Object::toString).orElse(""),

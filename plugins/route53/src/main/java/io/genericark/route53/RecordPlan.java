@@ -28,27 +28,27 @@ final class RecordPlan {
 
     private RecordPlan() {}
 
-    static Reconciliation<RecordWrite> of(Settings wanted, Seen seen) {
-        RecordSet to = RecordSet.of(wanted.name(), seen.address(), seen.ttlSeconds());
-        Optional<KitException> impossible = seen.records().stream()
+    static Reconciliation<RecordWrite> of(Route53Settings wanted, ObservedRecords observed) {
+        RecordSet to = RecordSet.of(wanted.name(), observed.address(), observed.ttlSeconds());
+        Optional<KitException> impossible = observed.records().stream()
                 .flatMap(record -> inTheWay(to, record).stream())
                 .findFirst();
         if (impossible.isPresent()) {
-            return Reconciliation.impossible(service(to, seen), impossible.get());
+            return Reconciliation.impossible(service(to, observed), impossible.get());
         }
-        Optional<RecordSet> from = seen.records().stream()
+        Optional<RecordSet> from = observed.records().stream()
                 .filter(record -> record.type().equals(to.type()))
                 .findFirst();
-        return new Reconciliation<>(service(to, seen), write(seen, from, to), List.of(), seen.remarks());
+        return new Reconciliation<>(service(to, observed), write(observed, from, to), List.of(), observed.remarks());
     }
 
     /** Where an alias or a CNAME leads is unknown here: possibly to this node. */
-    private static ServiceState service(RecordSet to, Seen seen) {
-        List<RecordSet> answers = seen.records().stream()
+    private static ServiceState service(RecordSet to, ObservedRecords observed) {
+        List<RecordSet> answers = observed.records().stream()
                 .filter(record ->
                         record.type().equals(to.type()) || record.type().equals(CNAME))
                 .toList();
-        if (answers.stream().anyMatch(record -> record.has(seen.address()))) {
+        if (answers.stream().anyMatch(record -> record.has(observed.address()))) {
             return ServiceState.IN_SERVICE;
         }
         return answers.stream()
@@ -58,12 +58,12 @@ final class RecordPlan {
                 : ServiceState.OUT_OF_SERVICE;
     }
 
-    private static List<RecordWrite> write(Seen seen, Optional<RecordSet> from, RecordSet to) {
-        boolean leads = from.isPresent() && from.get().leadsTo(seen.address());
+    private static List<RecordWrite> write(ObservedRecords observed, Optional<RecordSet> from, RecordSet to) {
+        boolean leads = from.isPresent() && from.get().leadsTo(observed.address());
         if (leads && from.get().ttlSeconds() == to.ttlSeconds()) {
             return List.of();
         }
-        return List.of(new RecordWrite(seen.zone(), from, to, leads ? Necessity.WISHED : Necessity.NEEDED));
+        return List.of(new RecordWrite(observed.zone(), from, to, leads ? Necessity.WISHED : Necessity.NEEDED));
     }
 
     private static Optional<KitException> inTheWay(RecordSet to, RecordSet record) {

@@ -16,9 +16,9 @@ import io.genericark.aws.Pause;
 import io.genericark.aws.PolicySimulation;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ReconcilingKit;
-import io.genericark.aws.Rehearsal;
 import io.genericark.aws.RequestBudget;
 import io.genericark.aws.RetryPolicy;
+import io.genericark.aws.WarmUpClients;
 import io.genericark.route53.Tunables.Tries;
 import java.net.URI;
 import java.time.Duration;
@@ -37,7 +37,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
  * <p>Caches known zones and tracks accepted changes in memory; both can be lost.
  */
 @Extension
-public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implements Preflight {
+public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrite> implements Preflight {
 
     /** Route 53 allows 5 requests per second and account. The burst is one lower, because requests may arrive closer together. */
     private static final RequestBudget ACCOUNT = new RequestBudget(4, 5);
@@ -48,7 +48,7 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
             "route53",
             "0.1.0",
             "Points a Route 53 record to the address of this node or its VIP.",
-            Settings.SPECS,
+            Route53Settings.SPECS,
             TIMEOUTS);
 
     private final AwsClients clients;
@@ -57,7 +57,7 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
     private final Pause pause;
     private final RequestBudget budget;
     private final KnownZones zones = new KnownZones();
-    private final Following following;
+    private final PendingDnsChanges pendingChanges;
     private final ControlRegion region;
 
     /** The kit as the runtime creates it. */
@@ -76,7 +76,7 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
         this.environment = environment;
         this.pause = pause;
         this.budget = budget;
-        this.following = new Following(nanoTime);
+        this.pendingChanges = new PendingDnsChanges(nanoTime);
         this.region = new ControlRegion(metadata, environment, nanoTime);
     }
 
@@ -87,7 +87,7 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
 
     @Override
     public void remove(KitContext ctx) {
-        following.forget(ctx.tag());
+        pendingChanges.forget(ctx.tag());
         ctx.log()
                 .info(
                         "keeping the record {}; the next node replaces it",
@@ -97,13 +97,14 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
     /** Route 53 has no dry run, so this asks IAM whether the write is allowed. */
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, seen -> {
-            Settings settings = Settings.of(ctx.parameters());
+        return examine(ctx, observed -> {
+            Route53Settings settings = Route53Settings.of(ctx.parameters());
             PolicySimulation simulation = new PolicySimulation(clients, placeOfIam(settings), CallBounds.of(ctx));
             return List.of(Parallel.call(
                     ctx.timeLeft(),
                     "the policy simulation",
-                    () -> simulation.of("route53:ChangeResourceRecordSets", "route53:::hostedzone/" + seen.zone())));
+                    () -> simulation.of(
+                            "route53:ChangeResourceRecordSets", "route53:::hostedzone/" + observed.zone())));
         });
     }
 
@@ -114,24 +115,24 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
 
     /** Also reads the address of this instance, if the metadata service is at the address set in the environment. */
     @Override
-    protected void rehearse(Rehearsal aws) throws KitException {
-        Route53Rehearsal.run(aws);
+    protected void warmUp(WarmUpClients aws) throws KitException {
+        Route53WarmUp.run(aws);
         clients.warmUp();
         var _ = metadata.attribute(InstanceMetadata.endpoint(Optional.empty(), environment), "local-ipv4");
     }
 
     /** Retries temporary failures as often, and at such intervals, as {@code ROUTE53_RECORDCHECK_...} says. */
     @Override
-    protected Seen observe(KitContext ctx) throws KitException {
-        Settings settings = Settings.of(ctx.parameters());
+    protected ObservedRecords observe(KitContext ctx) throws KitException {
+        Route53Settings settings = Route53Settings.of(ctx.parameters());
         Tunables tunables = Tunables.read(settings.tunables());
-        for (int look = 1; ; look++) {
+        for (int check = 1; ; check++) {
             try {
-                return look(ctx, settings, tunables);
+                return observe(ctx, settings, tunables);
             } catch (KitException e) {
                 Duration interval = tunables.recordCheck().interval();
                 if (e.kind() != Kind.TRANSIENT
-                        || look >= tunables.recordCheck().count()
+                        || check >= tunables.recordCheck().count()
                         || ctx.timeLeft().compareTo(interval) <= 0) {
                     throw e;
                 }
@@ -141,18 +142,18 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
         }
     }
 
-    private Seen look(KitContext ctx, Settings settings, Tunables tunables) throws KitException {
+    private ObservedRecords observe(KitContext ctx, Route53Settings settings, Tunables tunables) throws KitException {
         DnsApi api = api(ctx, settings);
         IpAddress address = address(settings);
         KnownZones.Found zone = zones.find(settings, address, api);
         List<String> remarks = Stream.of(
                         zone.warning().stream(),
-                        following.remark(ctx.tag(), api, tunables.changeId()).stream(),
+                        pendingChanges.remark(ctx.tag(), api, tunables.changeId()).stream(),
                         tunables.problems().stream())
                 .flatMap(texts -> texts)
                 .toList();
         try {
-            return new Seen(
+            return new ObservedRecords(
                     zone.id(), address, tunables.ttlSeconds(), api.records(zone.id(), settings.name()), remarks);
         } catch (KitException e) {
             if (e.kind() == Kind.DENIED) {
@@ -163,13 +164,14 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
     }
 
     @Override
-    protected Reconciliation<RecordWrite> plan(Parameters wanted, Seen seen) throws KitException {
-        return RecordPlan.of(Settings.of(wanted), seen);
+    protected Reconciliation<RecordWrite> plan(Parameters wanted, ObservedRecords observed) throws KitException {
+        return RecordPlan.of(Route53Settings.of(wanted), observed);
     }
 
     @Override
     protected RetryPolicy persistence(KitContext ctx) throws KitException {
-        Tries tries = Tunables.read(Settings.of(ctx.parameters()).tunables()).record();
+        Tries tries =
+                Tunables.read(Route53Settings.of(ctx.parameters()).tunables()).record();
         return RetryPolicy.every(tries.interval(), tries.count());
     }
 
@@ -180,11 +182,11 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
 
     @Override
     protected void apply(KitContext ctx, RecordWrite change) throws KitException {
-        DnsApi api = api(ctx, Settings.of(ctx.parameters()));
-        following.accepted(ctx.tag(), api.write(change));
+        DnsApi api = api(ctx, Route53Settings.of(ctx.parameters()));
+        pendingChanges.accepted(ctx.tag(), api.write(change));
     }
 
-    private DnsApi api(KitContext ctx, Settings settings) throws KitException {
+    private DnsApi api(KitContext ctx, Route53Settings settings) throws KitException {
         AwsClients.Place place = new AwsClients.Place(region.of(settings), settings.endpoint());
         return new SdkDnsApi(
                 place.region(),
@@ -194,7 +196,7 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
     }
 
     /** An endpoint of Route 53 does not serve IAM and STS; one that serves all of AWS, such as a simulator, does. */
-    private AwsClients.Place placeOfIam(Settings settings) throws KitException {
+    private AwsClients.Place placeOfIam(Route53Settings settings) throws KitException {
         return new AwsClients.Place(region.of(settings), settings.endpoint().filter(Route53Kit::servesAll));
     }
 
@@ -202,7 +204,7 @@ public final class Route53Kit extends ReconcilingKit<Seen, RecordWrite> implemen
         return !String.valueOf(endpoint.getHost()).contains("route53");
     }
 
-    private IpAddress address(Settings settings) throws KitException {
+    private IpAddress address(Route53Settings settings) throws KitException {
         if (settings.address().isPresent()) {
             return settings.address().get();
         }

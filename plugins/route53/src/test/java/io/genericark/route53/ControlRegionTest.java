@@ -56,12 +56,12 @@ class ControlRegionTest {
     }
 
     /** Nobody listens where the metadata service is said to be. */
-    private static Settings settings(String... parameter) throws KitException {
+    private static Route53Settings settings(String... parameter) throws KitException {
         Map<String, String> given =
                 new HashMap<>(Map.of("name", "db.example.com", "zone", "example.com", "imds", "http://127.0.0.1:1"));
         if (parameter.length > 0) {
             given.put(parameter[0], parameter[1]);
         }
-        return Settings.of(Parameters.of(Settings.SPECS, given));
+        return Route53Settings.of(Parameters.of(Route53Settings.SPECS, given));
     }
 }

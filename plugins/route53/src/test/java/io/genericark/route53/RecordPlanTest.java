@@ -50,7 +50,7 @@ class RecordPlanTest {
                 "CNAME=other.example.com/10            | 10.0.0.1 | DENIED                        | UNKNOWN",
             })
     void table(@Nullable String records, String address, @Nullable String result, String service) throws KitException {
-        Reconciliation<RecordWrite> plan = RecordPlan.of(settings("address=" + address), seen(records, address));
+        Reconciliation<RecordWrite> plan = RecordPlan.of(settings("address=" + address), observed(records, address));
         String changes = plan.changes().stream().map(RecordPlanTest::brief).collect(Collectors.joining(" "));
         String obstacles = plan.obstacles().stream().map(o -> o.kind().name()).collect(Collectors.joining(" "));
         assertThat(changes + obstacles).isEqualTo(result == null ? "" : result);
@@ -60,11 +60,11 @@ class RecordPlanTest {
     @Test
     @DisplayName("a refusal says what stands there and that it is not touched")
     void words() throws KitException {
-        assertThat(RecordPlan.of(settings("address=10.0.0.1"), seen("*A=10.0.0.2/10", "10.0.0.1"))
+        assertThat(RecordPlan.of(settings("address=10.0.0.1"), observed("*A=10.0.0.2/10", "10.0.0.1"))
                         .obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.why()).contains("weighted record set blue", "does not change it"));
-        assertThat(RecordPlan.of(settings("address=10.0.0.1"), seen(">A=lb.example.com", "10.0.0.1"))
+        assertThat(RecordPlan.of(settings("address=10.0.0.1"), observed(">A=lb.example.com", "10.0.0.1"))
                         .obstacles())
                 .singleElement()
                 .satisfies(o -> assertThat(o.why()).contains("alias of lb.example.com"));
@@ -113,9 +113,9 @@ class RecordPlanTest {
     @Test
     @DisplayName("a zone is named by its id, with or without its path")
     void zoneIds() throws KitException {
-        assertThat(settings("zone=Z0123456789ABC").zone()).isEqualTo(new Settings.ZoneName.Id("Z0123456789ABC"));
+        assertThat(settings("zone=Z0123456789ABC").zone()).isEqualTo(new Route53Settings.ZoneName.Id("Z0123456789ABC"));
         assertThat(settings("zone=/hostedzone/Z0123456789ABC").zone())
-                .isEqualTo(new Settings.ZoneName.Id("Z0123456789ABC"));
+                .isEqualTo(new Route53Settings.ZoneName.Id("Z0123456789ABC"));
     }
 
     private static String noChoice(DnsName name, Optional<Visibility> visibility, Zone... zones) {
@@ -123,17 +123,17 @@ class RecordPlanTest {
                 .why();
     }
 
-    private static Settings settings(String parameters) throws KitException {
+    private static Route53Settings settings(String parameters) throws KitException {
         Map<String, String> given = new HashMap<>(Map.of("name", "db.example.com", "zone", "example.com"));
         for (String word : parameters.split(" (?=[a-z-]+=)", -1)) {
             int equals = word.indexOf('=');
             given.put(word.substring(0, equals), word.substring(equals + 1));
         }
-        return Settings.of(Parameters.of(Settings.SPECS, given));
+        return Route53Settings.of(Parameters.of(Route53Settings.SPECS, given));
     }
 
-    private static Seen seen(@Nullable String records, String address) {
-        return new Seen(
+    private static ObservedRecords observed(@Nullable String records, String address) {
+        return new ObservedRecords(
                 "Z1",
                 IpAddress.parse(address),
                 10,

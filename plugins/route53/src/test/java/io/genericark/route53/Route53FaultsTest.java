@@ -61,7 +61,7 @@ final class Route53FaultsTest extends FaultsContract {
     }
 
     @Override
-    protected String look() {
+    protected String readAction() {
         return "ListResourceRecordSets";
     }
 

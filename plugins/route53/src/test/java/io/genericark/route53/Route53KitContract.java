@@ -351,7 +351,7 @@ abstract class Route53KitContract {
 
     @Test
     @DisplayName("a throttled read is retried as set in the file, and unknown only after the last attempt")
-    void throttledLook() throws KitException {
+    void throttledRead() throws KitException {
         zone.with(RRType.A, 10, nodes.a().privateIp());
         Run run = on(nodes.a());
         aws.disturb(LOOK, Trouble.THROTTLED, 3);
@@ -364,7 +364,7 @@ abstract class Route53KitContract {
 
     @Test
     @DisplayName("what this node may not see is unknown, not failed")
-    void deniedLook() throws KitException {
+    void deniedRead() throws KitException {
         zone.with(RRType.A, 10, nodes.b().privateIp());
         Run run = on(nodes.a());
         aws.disturb(LOOK, Trouble.DENIED, 1);
@@ -460,7 +460,9 @@ abstract class Route53KitContract {
             int equals = parameter.indexOf('=');
             given.put(parameter.substring(0, equals), parameter.substring(equals + 1));
         }
-        return ContractContext.of("dns", Settings.SPECS, given).on(node.name()).within(Duration.ofSeconds(60));
+        return ContractContext.of("dns", Route53Settings.SPECS, given)
+                .on(node.name())
+                .within(Duration.ofSeconds(60));
     }
 
     static KitException failedRestore(Run run) {

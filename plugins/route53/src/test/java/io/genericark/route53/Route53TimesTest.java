@@ -142,7 +142,7 @@ final class Route53TimesTest {
     private ContractContext resource(String name, String address) throws KitException {
         return ContractContext.of(
                         name,
-                        Settings.SPECS,
+                        Route53Settings.SPECS,
                         Map.of(
                                 "name",
                                 name + ".example.com",

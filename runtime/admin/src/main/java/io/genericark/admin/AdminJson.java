@@ -3,6 +3,7 @@ package io.genericark.admin;
 import io.genericark.codec.Codec;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -13,6 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Requests and replies as lines: the record's fields, its kind in {@code is}, and the format's name. */
 public final class AdminJson {
     static final String FORMAT = "ark.admin/1";
+
+    /** A message is sent under the name of its class, except for these. */
+    private static final Map<Class<?>, String> SENT_AS =
+            Map.of(AdminRequest.GetSnapshot.class, "look", AdminReply.Snapshot.class, "seen");
+
     private static final JsonMapper MAPPER = Codec.mapper();
 
     private AdminJson() {}
@@ -64,6 +70,6 @@ public final class AdminJson {
 
     private static String word(Class<?> type) {
         var name = type.getSimpleName();
-        return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
+        return SENT_AS.getOrDefault(type, name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1));
     }
 }

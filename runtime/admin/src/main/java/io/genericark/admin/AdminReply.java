@@ -20,7 +20,7 @@ import java.util.SortedSet;
 
 /** A node's reply. */
 public sealed interface AdminReply {
-    record Seen(ClusterState state, NodeReport node) implements AdminReply {}
+    record Snapshot(ClusterState state, NodeReport node) implements AdminReply {}
 
     record Rendered(String text, int exitCode) implements AdminReply {}
 

@@ -18,7 +18,7 @@ public sealed interface AdminRequest {
     }
 
     /** Returns the committed state as applied on this node, and the node's own view. */
-    record Look() implements AdminRequest {}
+    record GetSnapshot() implements AdminRequest {}
 
     /** The text of {@code ark status} for this terminal. The {@link StatusRenderer} defines the names of styles and languages. */
     record Status(int width, String paint, String branches, String language) implements AdminRequest {}

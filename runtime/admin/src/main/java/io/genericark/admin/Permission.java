@@ -28,7 +28,7 @@ enum Permission {
     boolean covers(AdminRequest request) {
         return this == CHANGE
                 || switch (request) {
-                    case AdminRequest.Look r -> true;
+                    case AdminRequest.GetSnapshot r -> true;
                     case AdminRequest.Status r -> true;
                     case AdminRequest.Watch r -> true;
                     case AdminRequest.Operations r -> true;

@@ -2,8 +2,8 @@ package io.genericark.rehearsal;
 
 import io.genericark.codec.Codec;
 import io.genericark.durable.DurableFile;
+import io.genericark.durable.ReadResult;
 import io.genericark.durable.StateDirectory;
-import io.genericark.durable.Stored;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ public final class RehearsalFile {
 
     public RehearsalLog read() {
         try {
-            return file.read() instanceof Stored.Present<byte[]>(byte[] content)
+            return file.read() instanceof ReadResult.Present<byte[]>(byte[] content)
                     ? Codec.mapper().readValue(content, RehearsalLog.class)
                     : RehearsalLog.EMPTY;
         } catch (IOException | JacksonException e) {

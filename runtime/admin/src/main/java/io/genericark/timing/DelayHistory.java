@@ -1,8 +1,8 @@
 package io.genericark.timing;
 
 import io.genericark.durable.DurableFile;
+import io.genericark.durable.ReadResult;
 import io.genericark.durable.StateDirectory;
-import io.genericark.durable.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>The file has eight big-endian longs for each hour: its number since 1970, then the fields of {@link Delays} in order.
  */
 public final class DelayHistory implements AutoCloseable {
-    /** How often {@link #round} is to be called. */
+    /** How often {@link #tick} is to be called. */
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     public static final Duration KEPT = Duration.ofDays(28);
@@ -40,7 +40,7 @@ public final class DelayHistory implements AutoCloseable {
         this.meter = meter;
         this.wallMillis = wallMillis;
         try {
-            if (file.read() instanceof Stored.Present<byte[]>(byte[] content)) {
+            if (file.read() instanceof ReadResult.Present<byte[]>(byte[] content)) {
                 load(ByteBuffer.wrap(content));
             }
         } catch (IOException e) {
@@ -49,7 +49,7 @@ public final class DelayHistory implements AutoCloseable {
     }
 
     /** Takes what the meter has measured, and saves it now and then. */
-    public synchronized void round() {
+    public synchronized void tick() {
         collect();
         if (++rounds % ROUNDS_BETWEEN_SAVES == 0) {
             save();

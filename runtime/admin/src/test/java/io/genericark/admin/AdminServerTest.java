@@ -135,7 +135,7 @@ class AdminServerTest {
     void whoMayOnlyReadSeesTheClusterAndIsToldWhoMayChangeIt() throws IOException {
         try (var reading = reading();
                 var client = AdminClient.connect(readSocket())) {
-            assertThat(client.ask(new AdminRequest.Look())).isInstanceOf(AdminReply.Submitted.class);
+            assertThat(client.ask(new AdminRequest.GetSnapshot())).isInstanceOf(AdminReply.Submitted.class);
             asked.clear();
             var changes = List.of(
                     new AdminRequest.Submit(new Command.Restore(new Tag("web"), null), 1000),
@@ -173,15 +173,15 @@ class AdminServerTest {
         try (var reading = reading()) {
             for (var i = 0; i < Permission.READ.connections(); i++) {
                 open.add(AdminClient.connect(readSocket()));
-                open.getLast().ask(new AdminRequest.Look());
+                open.getLast().ask(new AdminRequest.GetSnapshot());
             }
             try (var late = AdminClient.connect(readSocket());
                     var admin = AdminClient.connect(socket())) {
-                assertThat(late.ask(new AdminRequest.Look()))
+                assertThat(late.ask(new AdminRequest.GetSnapshot()))
                         .isInstanceOfSatisfying(
                                 AdminReply.Failed.class,
                                 failed -> assertThat(failed.text()).contains("it already has"));
-                assertThat(admin.ask(new AdminRequest.Look())).isInstanceOf(AdminReply.Submitted.class);
+                assertThat(admin.ask(new AdminRequest.GetSnapshot())).isInstanceOf(AdminReply.Submitted.class);
             }
             for (var client : open) {
                 client.close();

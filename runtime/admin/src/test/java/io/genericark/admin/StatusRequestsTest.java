@@ -35,7 +35,7 @@ class StatusRequestsTest {
     void anInterruptOfTheRendererDoesNotReachTheNode() {
         StatusRenderer interrupted = (request, node) -> {
             Thread.currentThread().interrupt();
-            return node.apply(new AdminRequest.Look());
+            return node.apply(new AdminRequest.GetSnapshot());
         };
 
         var reply = new StatusRequests(Optional.of(interrupted))

@@ -122,7 +122,7 @@ class DelaysTest {
                 round(1, 0, 2, "b");
                 round(2, 290, 30, "b");
                 meter.guardWasLate(80);
-                history.round();
+                history.tick();
             }
             wall.addAndGet(Duration.ofDays(2).toMillis());
             try (var history = new DelayHistory(directory, meter, wall::get)) {

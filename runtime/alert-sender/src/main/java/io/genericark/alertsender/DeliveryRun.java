@@ -3,9 +3,9 @@ package io.genericark.alertsender;
 import io.genericark.alert.Alert;
 import io.genericark.alert.Attempts;
 import io.genericark.alert.Destination;
-import io.genericark.alert.Letter;
 import io.genericark.alert.Outbox;
 import io.genericark.alert.Outbox.Box;
+import io.genericark.alert.OutboxEntry;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * delays no other. Ends when nothing is due soon.
  */
 final class DeliveryRun {
-    private static final long LOOK_EVERY_MILLIS = 200;
+    private static final long CHECK_EVERY_MILLIS = 200;
     private static final long SOON_MILLIS = 10_000;
     private static final long GIVE_UP_MILLIS = 86_400_000;
 
@@ -55,7 +55,7 @@ final class DeliveryRun {
     void run(BooleanSupplier wanted) throws IOException, InterruptedException {
         while (wanted.getAsBoolean() && (beginDue() || isBusy())) {
             synchronized (this) {
-                wait(LOOK_EVERY_MILLIS);
+                wait(CHECK_EVERY_MILLIS);
             }
         }
     }
@@ -66,7 +66,8 @@ final class DeliveryRun {
 
     /** True while something is due soon. */
     private boolean beginDue() throws IOException {
-        var waiting = outbox.list(Box.WAITING).stream().map(Letter::destination).collect(Collectors.toSet());
+        var waiting =
+                outbox.list(Box.WAITING).stream().map(OutboxEntry::destination).collect(Collectors.toSet());
         var soon = false;
         for (var destination : destinations) {
             if (waiting.contains(destination.name())) {
@@ -94,7 +95,7 @@ final class DeliveryRun {
         try {
             var attempts = outbox.attempts(destination.name());
             var waiting = outbox.list(Box.WAITING).stream()
-                    .filter(letter -> letter.destination().equals(destination.name()))
+                    .filter(entry -> entry.destination().equals(destination.name()))
                     .toList();
             var together = waiting.size() >= STORM || attempts.isBusy(clock.nowMillis());
             var alerts = read(together ? waiting : waiting.stream().limit(1).toList());
@@ -110,7 +111,7 @@ final class DeliveryRun {
         }
     }
 
-    private void deliver(Destination destination, SortedMap<Letter, Alert> alerts, Attempts before)
+    private void deliver(Destination destination, SortedMap<OutboxEntry, Alert> alerts, Attempts before)
             throws IOException, InterruptedException {
         var all = List.copyOf(alerts.values());
         var failure = attempt.failure(destination, all.size() == 1 ? all.getFirst() : Alert.summary(all));
@@ -118,21 +119,21 @@ final class DeliveryRun {
         var after = failure.isPresent() ? before.failed(failure.get(), now) : before.succeeded(now);
         var givenUp = failure.isPresent() && now - after.failingSinceMillis() > GIVE_UP_MILLIS;
         if (failure.isEmpty() || givenUp) {
-            for (var letter : alerts.keySet()) {
-                outbox.done(letter, givenUp ? Box.FAILED : Box.SENT);
+            for (var entry : alerts.keySet()) {
+                outbox.done(entry, givenUp ? Box.FAILED : Box.SENT);
             }
         }
         outbox.save(destination.name(), after);
     }
 
-    private SortedMap<Letter, Alert> read(List<Letter> letters) throws IOException {
-        var alerts = new TreeMap<Letter, Alert>(Letter.ORDER);
-        for (var letter : letters) {
-            var alert = outbox.read(letter, Box.WAITING);
+    private SortedMap<OutboxEntry, Alert> read(List<OutboxEntry> letters) throws IOException {
+        var alerts = new TreeMap<OutboxEntry, Alert>(OutboxEntry.ORDER);
+        for (var entry : letters) {
+            var alert = outbox.read(entry, Box.WAITING);
             if (alert.isPresent()) {
-                alerts.put(letter, alert.get());
+                alerts.put(entry, alert.get());
             } else {
-                outbox.done(letter, Box.FAILED); // damaged
+                outbox.done(entry, Box.FAILED); // damaged
             }
         }
         return alerts;

@@ -7,9 +7,9 @@ import io.genericark.alert.AlertJson;
 import io.genericark.alert.AlertsFile;
 import io.genericark.alert.Attempts;
 import io.genericark.alert.Destination;
-import io.genericark.alert.Letter;
 import io.genericark.alert.Outbox;
 import io.genericark.alert.Outbox.Box;
+import io.genericark.alert.OutboxEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ class DeliveryRunTest {
         outbox.save("mail", Attempts.NONE.failed("connection refused", now.get()));
         now.addAndGet(TimeUnit.HOURS.toMillis(25));
         run((destination, alert) -> Optional.of("unknown host"));
-        assertThat(outbox.list(Box.FAILED)).extracting(Letter::destination).containsExactly("mail");
+        assertThat(outbox.list(Box.FAILED)).extracting(OutboxEntry::destination).containsExactly("mail");
         assertThat(outbox.attempts("mail").reason()).isEqualTo("unknown host");
     }
 }

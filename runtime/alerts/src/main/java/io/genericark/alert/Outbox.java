@@ -57,10 +57,10 @@ public final class Outbox {
     }
 
     /** In the order in which they came. */
-    public List<Letter> list(Box box) throws IOException {
+    public List<OutboxEntry> list(Box box) throws IOException {
         try (Stream<Path> files = Files.list(directory.resolve(box.directory()))) {
-            return files.flatMap(file -> Letter.of(file).stream())
-                    .sorted(Letter.ORDER)
+            return files.flatMap(file -> OutboxEntry.of(file).stream())
+                    .sorted(OutboxEntry.ORDER)
                     .toList();
         } catch (NoSuchFileException none) {
             return List.of();
@@ -68,38 +68,38 @@ public final class Outbox {
     }
 
     /** Empty when it is gone, or damaged. */
-    public Optional<Alert> read(Letter letter, Box box) throws IOException {
+    public Optional<Alert> read(OutboxEntry entry, Box box) throws IOException {
         try {
-            return Optional.of(AlertJson.read(Files.readString(file(letter, box))));
+            return Optional.of(AlertJson.read(Files.readString(file(entry, box))));
         } catch (NoSuchFileException | JacksonException e) {
             return Optional.empty();
         }
     }
 
-    public void put(Letter letter, Alert alert) throws IOException {
-        replace(file(letter, Box.WAITING), AlertJson.document(alert));
+    public void put(OutboxEntry entry, Alert alert) throws IOException {
+        replace(file(entry, Box.WAITING), AlertJson.document(alert));
     }
 
-    public void withdraw(Letter letter) throws IOException {
-        Files.deleteIfExists(file(letter, Box.WAITING));
+    public void withdraw(OutboxEntry entry) throws IOException {
+        Files.deleteIfExists(file(entry, Box.WAITING));
     }
 
     /** A letter was sent, or given up. */
-    public void done(Letter letter, Box box) throws IOException {
+    public void done(OutboxEntry entry, Box box) throws IOException {
         Files.createDirectories(directory.resolve(box.directory()));
         try {
             Files.move(
-                    file(letter, Box.WAITING),
-                    file(letter, box),
+                    file(entry, Box.WAITING),
+                    file(entry, box),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
         } catch (NoSuchFileException withdrawn) {
-            Files.deleteIfExists(file(letter, Box.WAITING));
+            Files.deleteIfExists(file(entry, Box.WAITING));
         }
     }
 
     /** Deletes the oldest of these letters, of which the node has taken note. */
-    public void trim(List<Letter> noted, Box box) throws IOException {
+    public void trim(List<OutboxEntry> noted, Box box) throws IOException {
         for (var old : noted.subList(0, Math.max(0, noted.size() - KEPT))) {
             Files.deleteIfExists(file(old, box));
         }
@@ -121,8 +121,8 @@ public final class Outbox {
         return directory.resolve("attempts").resolve(destination + ".json");
     }
 
-    private Path file(Letter letter, Box box) {
-        return directory.resolve(box.directory()).resolve(letter.fileName());
+    private Path file(OutboxEntry entry, Box box) {
+        return directory.resolve(box.directory()).resolve(entry.fileName());
     }
 
     /** A reader sees the old text or the new one. */

@@ -17,7 +17,7 @@ public final class ProgressFile {
         file = directory.resolve("progress");
     }
 
-    public SortedMap<String, Delivered> read(UUID log) throws IOException {
+    public SortedMap<String, DeliveryProgress> read(UUID log) throws IOException {
         try {
             var found = SharedProgress.parse(Files.readString(file).strip())
                     .filter(shared -> shared.settings().equals(log.toString()));
@@ -27,7 +27,7 @@ public final class ProgressFile {
         }
     }
 
-    public void write(UUID log, SortedMap<String, Delivered> delivered) throws IOException {
+    public void write(UUID log, SortedMap<String, DeliveryProgress> delivered) throws IOException {
         var text = new SharedProgress(log.toString(), delivered).text(Integer.MAX_VALUE);
         if (!text.equals(written)) {
             Outbox.replace(file, text);

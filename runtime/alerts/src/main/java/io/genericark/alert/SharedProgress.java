@@ -14,7 +14,7 @@ import java.util.zip.CRC32;
  * @param settings a checksum of the destinations, which are the same on every node
  * @param delivered by destination
  */
-public record SharedProgress(String settings, SortedMap<String, Delivered> delivered) {
+public record SharedProgress(String settings, SortedMap<String, DeliveryProgress> delivered) {
     public SharedProgress {
         delivered = Collections.unmodifiableSortedMap(new TreeMap<>(delivered));
     }
@@ -31,8 +31,8 @@ public record SharedProgress(String settings, SortedMap<String, Delivered> deliv
         if (text.length() <= longest) {
             return text;
         }
-        var shorter = new TreeMap<String, Delivered>();
-        delivered.forEach((name, each) -> shorter.put(name, Delivered.upTo(each.upTo())));
+        var shorter = new TreeMap<String, DeliveryProgress>();
+        delivered.forEach((name, each) -> shorter.put(name, DeliveryProgress.upTo(each.upTo())));
         return new SharedProgress(settings, shorter).text();
     }
 
@@ -46,11 +46,11 @@ public record SharedProgress(String settings, SortedMap<String, Delivered> deliv
     /** Empty for anything else, such as what another version may tell. */
     public static Optional<SharedProgress> parse(String text) {
         var words = List.of(text.split(" ", -1));
-        var delivered = new TreeMap<String, Delivered>();
+        var delivered = new TreeMap<String, DeliveryProgress>();
         try {
             for (var word : words.subList(1, words.size())) {
                 var mark = word.indexOf('=');
-                delivered.put(word.substring(0, Math.max(0, mark)), Delivered.parse(word.substring(mark + 1)));
+                delivered.put(word.substring(0, Math.max(0, mark)), DeliveryProgress.parse(word.substring(mark + 1)));
             }
         } catch (IllegalArgumentException other) {
             return Optional.empty();

@@ -38,14 +38,14 @@ public final class DurableFile {
     }
 
     /** The record's content; repeatable, changes nothing. */
-    public Stored<byte[]> read() throws IOException {
+    public ReadResult<byte[]> read() throws IOException {
         byte[] found;
         try {
             found = Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
-            return new Stored.Absent<>();
+            return new ReadResult.Absent<>();
         }
-        return new Stored.Present<>(RecordFormat.unpack(file, contentVersion, found));
+        return new ReadResult.Present<>(RecordFormat.unpack(file, contentVersion, found));
     }
 
     /** Makes {@code content} the record. On an exception, the previous record is unchanged. */

@@ -43,7 +43,7 @@ public final class FormationFile {
      */
     public LogOwnership read(UUID unrecorded) throws IOException {
         return switch (file.read()) {
-            case Stored.Absent<byte[]>() ->
+            case ReadResult.Absent<byte[]>() ->
                 write(
                         logs().isEmpty()
                                 ? LogOwnership.empty()
@@ -53,7 +53,7 @@ public final class FormationFile {
                                         LogOwnership.Entry.FOUNDER,
                                         null,
                                         null));
-            case Stored.Present<byte[]>(byte[] content) -> {
+            case ReadResult.Present<byte[]>(byte[] content) -> {
                 var recorded = parse(content);
                 if (recorded.formation() != null) {
                     yield ifThere(recorded, recorded.formation());

@@ -17,10 +17,10 @@ public final class IdentityFile {
     }
 
     /** The identity of the last start, if there was one. */
-    public Stored<NodeIdentity> read() throws IOException {
+    public ReadResult<NodeIdentity> read() throws IOException {
         return switch (file.read()) {
-            case Stored.Absent<byte[]>() -> new Stored.Absent<>();
-            case Stored.Present<byte[]>(byte[] content) -> new Stored.Present<>(parse(content));
+            case ReadResult.Absent<byte[]>() -> new ReadResult.Absent<>();
+            case ReadResult.Present<byte[]>(byte[] content) -> new ReadResult.Present<>(parse(content));
         };
     }
 
@@ -29,7 +29,7 @@ public final class IdentityFile {
      */
     public NodeIdentity beginIncarnation(String nodeName, String clusterId, long wallMillis) throws IOException {
         long previous = 0;
-        if (read() instanceof Stored.Present<NodeIdentity>(NodeIdentity stored)) {
+        if (read() instanceof ReadResult.Present<NodeIdentity>(NodeIdentity stored)) {
             requireSame("node", stored.nodeName(), nodeName);
             requireSame("cluster", stored.clusterId(), clusterId);
             previous = stored.incarnation();

@@ -18,7 +18,7 @@ public final class MachineFile {
     /** Rejects the directory of another machine; a directory without this file belongs to this machine from now on. */
     public static void check(StateDirectory directory, MachineIdentity here) throws IOException {
         var file = directory.file("machine", CONTENT_VERSION);
-        if (file.read() instanceof Stored.Present<byte[]>(byte[] content)) {
+        if (file.read() instanceof ReadResult.Present<byte[]>(byte[] content)) {
             var stored = parse(file, content);
             if (!stored.mayBe(here)) {
                 throw new ForeignStateException(directory.path(), file.path(), stored, here);

@@ -55,13 +55,13 @@ public final class KeyFileWatch {
     private void takeOver(List<ClusterKey> read) {
         long removed =
                 keys.inForce().stream().filter(key -> !read.contains(key)).count();
-        boolean signsAnew = !read.getFirst().equals(keys.inForce().getFirst());
+        boolean signsAgain = !read.getFirst().equals(keys.inForce().getFirst());
         keys.replace(read);
         LOG.info(
                 "the cluster keys have changed: {} in use, {} removed, signing with {} key",
                 read.size(),
                 removed,
-                signsAnew ? "another" : "the same");
+                signsAgain ? "another" : "the same");
         changed.run();
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * complete. If somebody deletes or renames the file, a new one begins within a second. One thread writes; any thread may read.
  */
 public final class RotatingFile {
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** What becomes of the old files. */
     public enum Old {
@@ -42,7 +42,7 @@ public final class RotatingFile {
     private @Nullable FileChannel channel;
     private @Nullable Object identity;
     private long size;
-    private long lookedNanos;
+    private long checkedNanos;
     private Thread compressing = new Thread(() -> {});
 
     /** @param keep how many old files */
@@ -84,8 +84,8 @@ public final class RotatingFile {
     private FileChannel current() throws IOException {
         var now = System.nanoTime();
         var open = channel;
-        if (open != null && now - lookedNanos >= LOOK_AGAIN_NANOS) {
-            lookedNanos = now;
+        if (open != null && now - checkedNanos >= CHECK_AGAIN_NANOS) {
+            checkedNanos = now;
             size = open.size();
             if (!Objects.equals(identity, identity())) {
                 close();
@@ -99,7 +99,7 @@ public final class RotatingFile {
             channel = open;
             identity = identity();
             size = open.size();
-            lookedNanos = now;
+            checkedNanos = now;
         }
         return open;
     }

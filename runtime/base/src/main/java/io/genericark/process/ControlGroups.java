@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The control groups (cgroup v2) of marked processes: one directory for each {@link Mark}, each inside that of the previous mark, below the
+ * The control groups (cgroup v2) of marked processes: one directory for each {@link ProcessMarker}, each inside that of the previous mark, below the
  * group that the node itself runs in. A process stays in its group whatever it does to its environment, its session and its parents. No
  * controller is ever enabled in them.
  *
@@ -49,18 +49,18 @@ public final class ControlGroups {
      * @param marks the outermost first, which is the node's
      * @return empty when this process may not make one
      */
-    public static Optional<Path> make(List<Mark> marks) {
+    public static Optional<Path> make(List<ProcessMarker> marks) {
         return directory(marks).filter(ControlGroups::isMade);
     }
 
     /** Whether the group of these marks, the outermost first, can be used and has no process in it or inside it. */
-    public static boolean isEmpty(List<Mark> marks) {
+    public static boolean isEmpty(List<ProcessMarker> marks) {
         return directory(marks).filter(group -> processes(group).isEmpty()).isPresent();
     }
 
-    private static Optional<Path> directory(List<Mark> marks) {
+    private static Optional<Path> directory(List<ProcessMarker> marks) {
         Optional<Path> group = ControlGroupMount.home().filter(ControlGroups::mayMakeGroups);
-        for (Mark mark : marks) {
+        for (ProcessMarker mark : marks) {
             group = group.map(directory -> directory.resolve(mark.groupName()));
         }
         return group;
@@ -97,7 +97,7 @@ public final class ControlGroups {
     }
 
     /** Whether the group, as {@code /proc/PID/cgroup} names it, is that of a mark or inside it. */
-    static boolean isIn(String group, Mark mark) {
+    static boolean isIn(String group, ProcessMarker mark) {
         return List.of(group.split("/", -1)).contains(mark.groupName());
     }
 
@@ -107,7 +107,7 @@ public final class ControlGroups {
      *
      * @return the processes that were in them
      */
-    static List<Long> kill(Collection<Mark> marks) {
+    static List<Long> kill(Collection<ProcessMarker> marks) {
         List<Long> ended = new ArrayList<>();
         for (Path group : of(marks)) {
             if (!ControlGroupMount.isOwn(group)) {
@@ -125,7 +125,7 @@ public final class ControlGroups {
     }
 
     /** Removes the groups of these marks, and their parents, if they are empty. Repeatable. */
-    public static void removeEmpty(Collection<Mark> marks) {
+    public static void removeEmpty(Collection<ProcessMarker> marks) {
         for (Path group : of(marks)) {
             removeEmpty(group);
             Path outer = group.getParent();
@@ -168,13 +168,15 @@ public final class ControlGroups {
     }
 
     /** The outermost groups that contain everything with these marks. */
-    private static List<Path> of(Collection<Mark> marks) {
+    private static List<Path> of(Collection<ProcessMarker> marks) {
         List<Path> found = new ArrayList<>();
         ControlGroupMount.home()
                 .ifPresent(home -> inside(home).stream()
                         .filter(node -> name(node).startsWith(OUTERMOST))
-                        .forEach(node ->
-                                search(node, marks.stream().map(Mark::groupName).toList(), found)));
+                        .forEach(node -> search(
+                                node,
+                                marks.stream().map(ProcessMarker::groupName).toList(),
+                                found)));
         return found;
     }
 

@@ -26,13 +26,13 @@ public final class LoginScopes {
      * After this many checks without a match, a session is not ours; a single check may hit a process that is just
      * ending.
      */
-    private static final int LOOKS = 10;
+    private static final int CHECKS = 10;
 
-    private final Mark node;
+    private final ProcessMarker node;
     private final Map<Path, Integer> foreign = new HashMap<>();
 
     /** For processes that carry this mark, or were started by a process in its group. */
-    public LoginScopes(Mark node) {
+    public LoginScopes(ProcessMarker node) {
         this.node = node;
     }
 
@@ -53,7 +53,7 @@ public final class LoginScopes {
                 .toList();
         foreign.keySet().retainAll(Set.copyOf(sessions));
         for (Path session : sessions) {
-            if (foreign.getOrDefault(session, 0) < LOOKS) {
+            if (foreign.getOrDefault(session, 0) < CHECKS) {
                 bringBack(session);
             }
         }
@@ -80,7 +80,7 @@ public final class LoginScopes {
     private Optional<Path> origin(long pid) {
         Path process = Path.of("/proc", Long.toString(pid));
         try {
-            List<Mark> marks = marks(Files.readAllBytes(process.resolve("environ")));
+            List<ProcessMarker> marks = marks(Files.readAllBytes(process.resolve("environ")));
             if (marks.contains(node)) {
                 return ControlGroups.make(marks);
             }
@@ -93,10 +93,10 @@ public final class LoginScopes {
         }
     }
 
-    private static List<Mark> marks(byte[] environ) {
-        List<Mark> marks = new ArrayList<>();
+    private static List<ProcessMarker> marks(byte[] environ) {
+        List<ProcessMarker> marks = new ArrayList<>();
         for (String name : MARKS) {
-            Mark.in(environ, name).ifPresent(marks::add);
+            ProcessMarker.in(environ, name).ifPresent(marks::add);
         }
         return marks;
     }

@@ -29,7 +29,7 @@ final class MarkScan {
 
     private final ProcessMarks processes;
     private final List<Long> pids;
-    private final List<ProcessMarks.Look> looks = new ArrayList<>(); // under this
+    private final List<ProcessMarks.Reading> readings = new ArrayList<>(); // under this
     private boolean abandoned; // under this
     private long patienceEnds = System.nanoTime() + PATIENCE_NANOS; // under this
     private Path thread = Path.of("/proc/self"); // under this; the reading thread
@@ -39,35 +39,35 @@ final class MarkScan {
         this.pids = pids;
     }
 
-    static Result of(Collection<Mark> marks) {
+    static Result of(Collection<ProcessMarker> marks) {
         return of(marks, NewProcesses.ALL);
     }
 
-    static Result of(Collection<Mark> marks, NewProcesses candidates) {
+    static Result of(Collection<ProcessMarker> marks, NewProcesses candidates) {
         Path proc = Path.of("/proc");
         return of(proc, marks, candidates.among(pids(proc)));
     }
 
-    static Result of(Path proc, Collection<Mark> marks) {
+    static Result of(Path proc, Collection<ProcessMarker> marks) {
         return of(proc, marks, pids(proc));
     }
 
-    private static Result of(Path proc, Collection<Mark> marks, List<Long> pids) {
+    private static Result of(Path proc, Collection<ProcessMarker> marks, List<Long> pids) {
         ProcessMarks processes = new ProcessMarks(proc, marks);
         Result result = new Result(new ArrayList<>(), new ArrayList<>());
         List<Long> left = pids;
         while (!left.isEmpty()) {
             MarkScan scan = new MarkScan(processes, left);
             Thread.ofPlatform().name("scan-processes").daemon().start(scan::run);
-            List<ProcessMarks.Look> looks = scan.await();
-            for (int i = 0; i < looks.size(); i++) {
-                switch (looks.get(i)) {
+            List<ProcessMarks.Reading> readings = scan.await();
+            for (int i = 0; i < readings.size(); i++) {
+                switch (readings.get(i)) {
                     case CARRIES -> result.found.add(left.get(i));
                     case UNDECIDED -> result.undecided.add(left.get(i));
                     case FREE -> {}
                 }
             }
-            left = left.subList(looks.size(), left.size());
+            left = left.subList(readings.size(), left.size());
         }
         return result;
     }
@@ -91,7 +91,7 @@ final class MarkScan {
     private void run() {
         nameThread();
         for (long pid : pids) {
-            if (!add(processes.look(pid))) {
+            if (!add(processes.read(pid))) {
                 return;
             }
         }
@@ -117,12 +117,12 @@ final class MarkScan {
         }
     }
 
-    private synchronized boolean add(ProcessMarks.Look look) {
+    private synchronized boolean add(ProcessMarks.Reading reading) {
         if (!abandoned) {
-            looks.add(look);
+            readings.add(reading);
             patienceEnds = System.nanoTime() + PATIENCE_NANOS;
         }
-        if (looks.size() == pids.size()) {
+        if (readings.size() == pids.size()) {
             notifyAll();
         }
         return !abandoned;
@@ -131,15 +131,15 @@ final class MarkScan {
     /**
      * The results for the first processes, up to and including the one that could not be read in time, if there is one.
      */
-    private synchronized List<ProcessMarks.Look> await() {
+    private synchronized List<ProcessMarks.Reading> await() {
         boolean interrupted = false;
-        while (looks.size() < pids.size() && !abandoned) {
+        while (readings.size() < pids.size() && !abandoned) {
             long wait = patienceEnds - System.nanoTime();
             if (wait <= 0 && !isBlocked()) {
                 patienceEnds = System.nanoTime() + PATIENCE_NANOS;
             } else if (wait <= 0) {
                 abandoned = true;
-                looks.add(processes.blocked(pids.get(looks.size())));
+                readings.add(processes.blocked(pids.get(readings.size())));
             } else {
                 try {
                     TimeUnit.NANOSECONDS.timedWait(this, wait);
@@ -151,6 +151,6 @@ final class MarkScan {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return List.copyOf(looks);
+        return List.copyOf(readings);
     }
 }

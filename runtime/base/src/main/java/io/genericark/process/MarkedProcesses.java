@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Finds and kills the processes that carry a {@link Mark}: those in its {@linkplain ControlGroups control group}, and those that have it in
+ * Finds and kills the processes that carry a {@link ProcessMarker}: those in its {@linkplain ControlGroups control group}, and those that have it in
  * their environment.
  *
  * <p>Thread-safe; repeatable. A scan blocks for a few milliseconds, {@link #killAll} until its deadline at most. A zombie is dead and is
@@ -55,18 +55,18 @@ public final class MarkedProcesses {
      * @param mark which
      * @return process ids, in no order; without this process
      */
-    public static List<Long> find(Mark mark) {
+    public static List<Long> find(ProcessMarker mark) {
         MarkScan.Result scan = decided(Set.of(mark));
         return Stream.concat(scan.found().stream(), scan.undecided().stream()).toList();
     }
 
     /** Processes that definitely carry all of these marks now: process ids, in no order; without this process. */
-    public static List<Long> carrying(Set<Mark> marks) {
+    public static List<Long> carrying(Set<ProcessMarker> marks) {
         return List.copyOf(decided(marks).found());
     }
 
     /** Those of {@link #carrying} whose parent is not among them: the main processes of a service, without their workers. */
-    public static List<Long> roots(Set<Mark> marks) {
+    public static List<Long> roots(Set<ProcessMarker> marks) {
         Set<Long> all = Set.copyOf(carrying(marks));
         return all.stream()
                 .filter(pid -> ProcessHandle.of(pid)
@@ -77,7 +77,7 @@ public final class MarkedProcesses {
                 .toList();
     }
 
-    private static MarkScan.Result decided(Set<Mark> marks) {
+    private static MarkScan.Result decided(Set<ProcessMarker> marks) {
         long end = Boottime.nanos() + UNDECIDED_AT_MOST_NANOS;
         MarkScan.Result scan = MarkScan.of(marks);
         while (!scan.undecided().isEmpty() && Boottime.nanos() < end) {
@@ -95,7 +95,7 @@ public final class MarkedProcesses {
      * @param within how long at most
      * @return what was ended and what is left
      */
-    public static Killed killAll(Mark mark, Duration within) {
+    public static Killed killAll(ProcessMarker mark, Duration within) {
         return killAll(Set.of(mark), within);
     }
 
@@ -106,12 +106,12 @@ public final class MarkedProcesses {
      * @param within how long at most
      * @return what was ended and what is left
      */
-    public static Killed killAll(Set<Mark> marks, Duration within) {
+    public static Killed killAll(Set<ProcessMarker> marks, Duration within) {
         return killAll(marks, NewProcesses.ALL, within);
     }
 
     /** As {@link #killAll(Set, Duration)}, but outside the control group of the marks only the candidates are looked at. */
-    public static Killed killAll(Set<Mark> marks, NewProcesses candidates, Duration within) {
+    public static Killed killAll(Set<ProcessMarker> marks, NewProcesses candidates, Duration within) {
         long deadline = Boottime.nanos() + within.toNanos();
         Set<Long> signalled = new HashSet<>();
         while (true) {

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ProcessMarks {
 
     /** The result for one process. */
-    enum Look {
+    enum Reading {
         CARRIES,
         FREE,
         UNDECIDED
@@ -31,35 +31,35 @@ final class ProcessMarks {
     private static final Map<Path, Long> WAITING = new ConcurrentHashMap<>();
 
     private final Path proc;
-    private final Collection<Mark> marks;
+    private final Collection<ProcessMarker> marks;
     private final boolean allAreInGroups = ControlGroups.areUsable();
 
-    ProcessMarks(Path proc, Collection<Mark> marks) {
+    ProcessMarks(Path proc, Collection<ProcessMarker> marks) {
         this.proc = proc;
         this.marks = marks;
     }
 
     /** Checks a process. Blocks as long as its memory is locked. */
-    Look look(long pid) {
+    Reading read(long pid) {
         Path directory = directory(pid);
         try {
             String group = ControlGroupMount.group(Files.readString(directory.resolve("cgroup")))
                     .orElse("");
-            List<Mark> missing = marks.stream()
+            List<ProcessMarker> missing = marks.stream()
                     .filter(mark -> !ControlGroups.isIn(group, mark))
                     .toList();
             if (missing.isEmpty()) {
-                return lives(directory) ? Look.CARRIES : Look.FREE;
+                return lives(directory) ? Reading.CARRIES : Reading.FREE;
             }
             return waitedNanos(directory) > MarkScan.PATIENCE_NANOS
                     ? blocked(pid)
                     : byEnvironment(pid, directory, missing);
         } catch (IOException e) {
-            return Look.FREE; // it has ended in the meantime
+            return Reading.FREE; // it has ended in the meantime
         }
     }
 
-    private Look byEnvironment(long pid, Path directory, List<Mark> missing) throws IOException {
+    private Reading byEnvironment(long pid, Path directory, List<ProcessMarker> missing) throws IOException {
         byte[] environ;
         Long since = System.nanoTime();
         WAITING.putIfAbsent(directory, since);
@@ -67,24 +67,24 @@ final class ProcessMarks {
             environ = readAtOnce(directory.resolve("environ"));
         } catch (IOException e) {
             ProcessStat stat = ProcessStat.of(directory);
-            return stat.isDead() || stat.isKernelThread() ? Look.FREE : unreadable(pid);
+            return stat.isDead() || stat.isKernelThread() ? Reading.FREE : unreadable(pid);
         } finally {
             WAITING.remove(directory, since);
         }
         if (environ.length > 0) {
-            return missing.stream().allMatch(mark -> mark.isIn(environ)) ? Look.CARRIES : Look.FREE;
+            return missing.stream().allMatch(mark -> mark.isIn(environ)) ? Reading.CARRIES : Reading.FREE;
         }
         if (carriesInAThread(directory, missing)) {
-            return Look.CARRIES;
+            return Reading.CARRIES;
         }
-        return ProcessStat.of(directory).isReplacingItsProgram() ? Look.UNDECIDED : Look.FREE;
+        return ProcessStat.of(directory).isReplacingItsProgram() ? Reading.UNDECIDED : Reading.FREE;
     }
 
     /**
      * The result for a process whose environment could not be read in time: on a busy machine the next try may succeed.
      */
-    Look blocked(long pid) {
-        return waitedNanos(directory(pid)) > SURELY_BLOCKED_NANOS ? unreadable(pid) : Look.UNDECIDED;
+    Reading blocked(long pid) {
+        return waitedNanos(directory(pid)) > SURELY_BLOCKED_NANOS ? unreadable(pid) : Reading.UNDECIDED;
     }
 
     private static long waitedNanos(Path directory) {
@@ -96,21 +96,21 @@ final class ProcessMarks {
      * Decides by what every user may read. If this node can create control groups, everything it starts is in one, so this process is not
      * ours. Otherwise it may be ours if it is younger than this process, runs in the same group, and can be signalled.
      */
-    private Look unreadable(long pid) {
+    private Reading unreadable(long pid) {
         if (allAreInGroups) {
-            return Look.FREE;
+            return Reading.FREE;
         }
         try {
             ProcessStat stat = ProcessStat.of(directory(pid));
             ProcessStat self = ProcessStat.of(directory(ProcessHandle.current().pid()));
             if (carries(stat.parent()) || carries(stat.session())) {
-                return Look.CARRIES;
+                return Reading.CARRIES;
             }
             boolean sameGroup = group(pid).equals(group(ProcessHandle.current().pid()));
             boolean mayBeOurs = stat.startedTicks() >= self.startedTicks() && sameGroup && Signals.mayReach(pid);
-            return mayBeOurs ? Look.UNDECIDED : Look.FREE;
+            return mayBeOurs ? Reading.UNDECIDED : Reading.FREE;
         } catch (IOException e) {
-            return Look.FREE; // it has ended in the meantime
+            return Reading.FREE; // it has ended in the meantime
         }
     }
 
@@ -140,7 +140,7 @@ final class ProcessMarks {
     }
 
     /** Checks the other threads: if the first one has ended, only their directories still show the environment. */
-    private static boolean carriesInAThread(Path process, List<Mark> missing) {
+    private static boolean carriesInAThread(Path process, List<ProcessMarker> missing) {
         return anyThread(process, thread -> {
             byte[] environ = readAtOnce(thread.resolve("environ"));
             return missing.stream().allMatch(mark -> mark.isIn(environ));

@@ -42,7 +42,7 @@ public final class ProcessTable {
         List<Entry> found = new ArrayList<>();
         try (DirectoryStream<Path> directories = Files.newDirectoryStream(PROC, "[0-9]*")) {
             for (Path directory : directories) {
-                look(Long.parseLong(PROC.relativize(directory).toString())).ifPresent(found::add);
+                read(Long.parseLong(PROC.relativize(directory).toString())).ifPresent(found::add);
             }
         } catch (IOException e) {
             throw new IllegalStateException("/proc cannot be listed, so processes cannot be found: " + e, e);
@@ -51,7 +51,7 @@ public final class ProcessTable {
     }
 
     /** One process; empty if it is not running. */
-    public static Optional<Entry> look(long pid) {
+    public static Optional<Entry> read(long pid) {
         Path directory = PROC.resolve(Long.toString(pid));
         try {
             String stat = text(directory.resolve("stat"));

@@ -29,7 +29,7 @@ class DurableFileTest {
 
     @Test
     void aRecordNeverWrittenIsAbsent() throws IOException {
-        assertThat(file.read()).isEqualTo(new Stored.Absent<byte[]>());
+        assertThat(file.read()).isEqualTo(new ReadResult.Absent<byte[]>());
     }
 
     @Test
@@ -93,6 +93,6 @@ class DurableFileTest {
     }
 
     private byte[] content() throws IOException {
-        return ((Stored.Present<byte[]>) file.read()).value();
+        return ((ReadResult.Present<byte[]>) file.read()).value();
     }
 }

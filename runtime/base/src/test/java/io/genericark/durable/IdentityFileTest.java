@@ -47,7 +47,7 @@ class IdentityFileTest {
         NodeIdentity begun = identity.beginIncarnation("node-a", "c1", 5_000);
         state.close();
         state = StateDirectory.open(temporary.resolve("state"));
-        assertThat(new IdentityFile(state).read()).isEqualTo(new Stored.Present<>(begun));
+        assertThat(new IdentityFile(state).read()).isEqualTo(new ReadResult.Present<>(begun));
     }
 
     @Test

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("ci")
 class ControlGroupsTest {
 
-    private final Mark node = new Mark("ARK_GUARD", "test/" + UUID.randomUUID());
-    private final Mark neighbour = new Mark("ARK_GUARD", "test/" + UUID.randomUUID());
-    private final Mark web = new Mark("ARK_TAG", "web");
+    private final ProcessMarker node = new ProcessMarker("ARK_GUARD", "test/" + UUID.randomUUID());
+    private final ProcessMarker neighbour = new ProcessMarker("ARK_GUARD", "test/" + UUID.randomUUID());
+    private final ProcessMarker web = new ProcessMarker("ARK_TAG", "web");
 
     @TempDir
     Path directory;
@@ -64,7 +64,7 @@ class ControlGroupsTest {
         MarkedProcesses.Killed killed = MarkedProcesses.killAll(Set.of(node, web), Duration.ofSeconds(10));
 
         assertThat(killed).isEqualTo(new MarkedProcesses.Killed(1, List.of()));
-        assertThat(ProcessTable.look(daemon)).isEmpty();
+        assertThat(ProcessTable.read(daemon)).isEmpty();
     }
 
     private boolean hasMark(long pid) throws IOException {
@@ -74,7 +74,7 @@ class ControlGroupsTest {
     @Test
     void otherResourcesAndOtherNodesAreLeftAlone() throws Exception {
         Process ours = start(List.of(node, web), "exec env -i $DAEMON");
-        Process database = start(List.of(node, new Mark("ARK_TAG", "db")), "exec env -i $DAEMON");
+        Process database = start(List.of(node, new ProcessMarker("ARK_TAG", "db")), "exec env -i $DAEMON");
         Process foreign = start(List.of(neighbour, web), "exec env -i $DAEMON");
         await().until(() -> MarkedProcesses.find(node).size() == 2
                 && MarkedProcesses.find(neighbour).size() == 1);
@@ -106,8 +106,8 @@ class ControlGroupsTest {
     @Test
     void onlyGroupsOfNodesThatRunAreKept() throws Exception {
         Path abandoned = ControlGroups.make(List.of(neighbour, web)).orElseThrow();
-        Path waiting =
-                ControlGroups.make(List.of(node, new Mark("ARK_TAG", "db"))).orElseThrow();
+        Path waiting = ControlGroups.make(List.of(node, new ProcessMarker("ARK_TAG", "db")))
+                .orElseThrow();
         start(List.of(node, web), "exec $DAEMON");
         await().until(() -> MarkedProcesses.find(node).size() == 1);
 
@@ -128,7 +128,7 @@ class ControlGroupsTest {
         await().until(() -> MarkedProcesses.find(node).equals(List.of(process.pid())));
     }
 
-    private Process start(List<Mark> marks, String script) throws IOException {
+    private Process start(List<ProcessMarker> marks, String script) throws IOException {
         Path group = ControlGroups.make(marks).orElseThrow();
         ProcessBuilder builder = new ProcessBuilder(ControlGroups.entering(group, List.of("sh", "-c", script)))
                 .directory(directory.toFile())

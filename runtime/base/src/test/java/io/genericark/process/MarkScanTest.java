@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class MarkScanTest {
 
-    private final Mark mark = new Mark("ARK_TEST", "here");
+    private final ProcessMarker mark = new ProcessMarker("ARK_TEST", "here");
 
     @TempDir
     Path directory;
@@ -133,7 +133,7 @@ class MarkScanTest {
         public static void main(String[] args) throws IOException {
             Process service = new ProcessBuilder("env", "-i", args[0], "600").start();
             await(service);
-            boolean left = MarkScan.of(Set.of(new Mark("ARK_TEST", "none")))
+            boolean left = MarkScan.of(Set.of(new ProcessMarker("ARK_TEST", "none")))
                     .undecided()
                     .contains(service.pid());
             service.destroyForcibly();
@@ -142,7 +142,7 @@ class MarkScanTest {
 
         /** Until it has become the program. */
         private static void await(Process service) {
-            while (ProcessTable.look(service.pid())
+            while (ProcessTable.read(service.pid())
                     .filter(entry -> entry.name().equals("able"))
                     .isEmpty()) {
                 Thread.onSpinWait();

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 class MarkedProcessesTest {
 
-    private final Mark mark = new Mark("ARK_TEST", UUID.randomUUID().toString());
+    private final ProcessMarker mark =
+            new ProcessMarker("ARK_TEST", UUID.randomUUID().toString());
 
     @AfterEach
     void endWhatIsLeft() {
@@ -101,7 +102,7 @@ class MarkedProcessesTest {
         Process plain = start("exec sleep 600");
         Process tagged = start("ARK_TAG=web exec sleep 600");
         await().until(() -> isAsleep(plain) && isAsleep(tagged));
-        assertThat(MarkedProcesses.killAll(Set.of(mark, new Mark("ARK_TAG", "web")), Duration.ofSeconds(10))
+        assertThat(MarkedProcesses.killAll(Set.of(mark, new ProcessMarker("ARK_TAG", "web")), Duration.ofSeconds(10))
                         .ended())
                 .isEqualTo(1);
         await().until(() -> !tagged.isAlive());
@@ -114,9 +115,9 @@ class MarkedProcessesTest {
         await().until(() -> MarkedProcesses.find(mark).size() == 1);
         String value = mark.value();
 
-        assertThat(MarkedProcesses.find(new Mark("ARK_TEST", value.substring(0, 8))))
+        assertThat(MarkedProcesses.find(new ProcessMarker("ARK_TEST", value.substring(0, 8))))
                 .isEmpty();
-        assertThat(MarkedProcesses.find(new Mark("TEST", value))).isEmpty();
+        assertThat(MarkedProcesses.find(new ProcessMarker("TEST", value))).isEmpty();
         assertThat(mark.isIn(("X=ARK_TEST=" + value + "\0").getBytes(StandardCharsets.UTF_8)))
                 .isFalse();
         assertThat(mark.isIn(("X=1\0ARK_TEST=" + value).getBytes(StandardCharsets.UTF_8)))

@@ -12,16 +12,16 @@ sealed interface Answer {
     record TooLate(long untilNanos) implements Answer {}
 
     /** Starts to release everything. */
-    record LettingGo(LetGoReport.Cause cause) implements Answer {}
+    record LettingGo(ReleaseReport.Cause cause) implements Answer {}
 
-    /** A release has ended, for this {@link Order.LetGoNow}; 0: by itself. */
-    record LetGoDone(long number, LetGoOutcome outcome, long tookMillis) implements Answer {}
+    /** A release has ended, for this {@link Order.ReleaseNow}; 0: by itself. */
+    record ReleaseDone(long number, ReleaseOutcome outcome, long tookMillis) implements Answer {}
 
     /** Everything runs on without a lease. There is no such answer when the guard has released it before. */
     record LeftRunning() implements Answer {}
 
     /** A forced removal has ended. */
-    record Removed(String tag, LetGoOutcome outcome) implements Answer {}
+    record Removed(String tag, ReleaseOutcome outcome) implements Answer {}
 
     /** Was scheduled this much later than its timer. */
     record Late(long millis) implements Answer {}

@@ -4,12 +4,12 @@ import io.genericark.guard.Answer.Armed;
 import io.genericark.guard.Answer.Held;
 import io.genericark.guard.Answer.Late;
 import io.genericark.guard.Answer.LeftRunning;
-import io.genericark.guard.Answer.LetGoDone;
 import io.genericark.guard.Answer.LettingGo;
 import io.genericark.guard.Answer.Notice;
 import io.genericark.guard.Answer.Priority;
 import io.genericark.guard.Answer.Ready;
 import io.genericark.guard.Answer.Refused;
+import io.genericark.guard.Answer.ReleaseDone;
 import io.genericark.guard.Answer.Removed;
 import io.genericark.guard.Answer.TooLate;
 import io.genericark.release.FailedRelease;
@@ -27,15 +27,15 @@ final class AnswerLines {
             case Ready(Priority priority) -> "ready " + lower(priority);
             case Armed(long untilNanos) -> "armed " + untilNanos;
             case TooLate(long untilNanos) -> "too-late " + untilNanos;
-            case LettingGo(LetGoReport.Cause cause) -> "letting-go " + lower(cause);
-            case LetGoDone(long number, LetGoOutcome outcome, long took) ->
+            case LettingGo(ReleaseReport.Cause cause) -> "letting-go " + lower(cause);
+            case ReleaseDone(long number, ReleaseOutcome outcome, long took) ->
                 "let-go-done " + number + " " + took + " " + words(outcome, "left");
             case LeftRunning() -> "left-running";
-            case Removed(String tag, LetGoOutcome outcome) ->
-                "removed " + Word.of(tag) + " " + words(outcome, "failed");
+            case Removed(String tag, ReleaseOutcome outcome) ->
+                "removed " + LineEscape.of(tag) + " " + words(outcome, "failed");
             case Late(long millis) -> "late " + millis;
             case Notice(String what, String why, String next) ->
-                "notice " + Word.of(what) + " " + Word.of(why) + " " + Word.of(next);
+                "notice " + LineEscape.of(what) + " " + LineEscape.of(why) + " " + LineEscape.of(next);
             case Held(String what) -> "held " + oneLine(what);
             case Refused(String why) -> "refused " + oneLine(why);
         };
@@ -49,12 +49,12 @@ final class AnswerLines {
         return switch (verb) {
             case "ready" -> new Ready(Priority.valueOf(upper(rest)));
             case "armed" -> new Armed(Long.parseLong(rest));
-            case "letting-go" -> new LettingGo(LetGoReport.Cause.valueOf(upper(rest)));
+            case "letting-go" -> new LettingGo(ReleaseReport.Cause.valueOf(upper(rest)));
             case "too-late" -> new TooLate(Long.parseLong(rest));
             case "let-go-done" -> {
                 int first = at(rest, rest.indexOf(' '));
                 int second = at(rest, rest.indexOf(' ', first + 1));
-                yield new LetGoDone(
+                yield new ReleaseDone(
                         Long.parseLong(rest.substring(0, first)),
                         outcome(rest.substring(second + 1)),
                         Long.parseLong(rest.substring(first + 1, second)));
@@ -62,7 +62,7 @@ final class AnswerLines {
             case "left-running" -> new LeftRunning();
             case "removed" -> {
                 int first = at(rest, rest.indexOf(' '));
-                yield new Removed(Word.text(rest.substring(0, first)), outcome(rest.substring(first + 1)));
+                yield new Removed(LineEscape.text(rest.substring(0, first)), outcome(rest.substring(first + 1)));
             }
             case "late" -> new Late(Long.parseLong(rest));
             case "notice" -> notice(rest);
@@ -79,27 +79,27 @@ final class AnswerLines {
         return space;
     }
 
-    private static String words(LetGoOutcome outcome, String otherwise) {
+    private static String words(ReleaseOutcome outcome, String otherwise) {
         return switch (outcome) {
-            case LetGoOutcome.Done() -> "ok";
-            case LetGoOutcome.Left(List<FailedRelease> leftovers) ->
+            case ReleaseOutcome.Done() -> "ok";
+            case ReleaseOutcome.Left(List<FailedRelease> leftovers) ->
                 otherwise
                         + leftovers.stream()
-                                .map(each -> " " + Word.of(each.tag()) + " " + Word.of(each.why()))
+                                .map(each -> " " + LineEscape.of(each.tag()) + " " + LineEscape.of(each.why()))
                                 .collect(Collectors.joining());
         };
     }
 
-    private static LetGoOutcome outcome(String text) {
+    private static ReleaseOutcome outcome(String text) {
         if (text.equals("ok")) {
-            return new LetGoOutcome.Done();
+            return new ReleaseOutcome.Done();
         }
         List<String> words = List.of(text.split(" ", -1));
         List<FailedRelease> leftovers = new ArrayList<>();
         for (int i = 1; i + 1 < words.size(); i += 2) {
-            leftovers.add(new FailedRelease(Word.text(words.get(i)), Word.text(words.get(i + 1))));
+            leftovers.add(new FailedRelease(LineEscape.text(words.get(i)), LineEscape.text(words.get(i + 1))));
         }
-        return new LetGoOutcome.Left(leftovers);
+        return new ReleaseOutcome.Left(leftovers);
     }
 
     private static Notice notice(String text) {
@@ -107,7 +107,7 @@ final class AnswerLines {
         if (words.size() != 3) {
             throw new IllegalArgumentException("'" + text + "' is not a notice");
         }
-        return new Notice(Word.text(words.get(0)), Word.text(words.get(1)), Word.text(words.get(2)));
+        return new Notice(LineEscape.text(words.get(0)), LineEscape.text(words.get(1)), LineEscape.text(words.get(2)));
     }
 
     private static String oneLine(String text) {

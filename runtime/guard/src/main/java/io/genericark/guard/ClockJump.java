@@ -29,7 +29,7 @@ public final class ClockJump {
     /**
      * How many milliseconds the machine was paused since the last pause found; empty if none, or too short to detect.
      */
-    public OptionalLong look() {
+    public OptionalLong poll() {
         long before = boottimeNanos.getAsLong();
         long wall = wallMillis.getAsLong();
         long after = boottimeNanos.getAsLong();

@@ -36,7 +36,7 @@ public final class Guard implements AutoCloseable {
     private final AtomicBoolean stuck = new AtomicBoolean();
     private volatile boolean ending;
     private volatile long armedUntilNanos = NONE;
-    private volatile LetGoReport.Cause cause = LetGoReport.Cause.ASKED;
+    private volatile ReleaseReport.Cause cause = ReleaseReport.Cause.ASKED;
     private final AtomicInteger unconfirmed = new AtomicInteger();
     private volatile long lastAnswerNanos;
 
@@ -126,13 +126,13 @@ public final class Guard implements AutoCloseable {
      *
      * @param number counts up from 1; may be repeated, which has an effect only if something was left
      */
-    public void letGo(long number) {
-        order(new Order.LetGoNow(number));
+    public void releaseAll(long number) {
+        order(new Order.ReleaseNow(number));
     }
 
     /**
      * Lets everything run without a lease, also after the end of this process; {@link GuardListener#onLeftRunning} follows, unless the guard
-     * has released everything before. The next lease or {@link #letGo} ends this.
+     * has released everything before. The next lease or {@link #releaseAll} ends this.
      */
     public void leaveRunning() {
         order(new Order.LeaveRunning());
@@ -219,19 +219,19 @@ public final class Guard implements AutoCloseable {
                 unconfirmed.decrementAndGet();
             }
             case Answer.TooLate(long untilNanos) -> unconfirmed.decrementAndGet();
-            case Answer.LettingGo(LetGoReport.Cause why) -> {
+            case Answer.LettingGo(ReleaseReport.Cause why) -> {
                 armedUntilNanos = NONE;
                 cause = why;
                 listener.onLettingGo(why);
             }
-            case Answer.LetGoDone(long number, LetGoOutcome outcome, long took) ->
-                listener.onLetGoDone(
-                        new LetGoReport(number == 0 ? cause : LetGoReport.Cause.ASKED, number, outcome, took));
+            case Answer.ReleaseDone(long number, ReleaseOutcome outcome, long took) ->
+                listener.onReleaseDone(
+                        new ReleaseReport(number == 0 ? cause : ReleaseReport.Cause.ASKED, number, outcome, took));
             case Answer.LeftRunning() -> {
                 armedUntilNanos = NONE;
                 listener.onLeftRunning();
             }
-            case Answer.Removed(String tag, LetGoOutcome outcome) -> listener.onRemoved(tag, outcome);
+            case Answer.Removed(String tag, ReleaseOutcome outcome) -> listener.onRemoved(tag, outcome);
             case Answer.Late(long millis) -> listener.onLate(millis);
             case Answer.Notice(String what, String why, String next) -> listener.onNotice(what, why, next);
             case Answer.Held(String what) -> {

@@ -8,20 +8,20 @@ public interface GuardListener {
     /** The guard runs; {@code scheduling} is {@code realtime} or {@code normal}. */
     void onReady(String scheduling);
 
-    /** The guard starts to release everything, by itself or on request; {@link #onLetGoDone} follows. */
-    void onLettingGo(LetGoReport.Cause cause);
+    /** The guard starts to release everything, by itself or on request; {@link #onReleaseDone} follows. */
+    void onLettingGo(ReleaseReport.Cause cause);
 
     /**
      * The guard has released everything, by itself or on request. The node holds nothing any more and must start its resources again before
      * it acts on them: a lease that it has extended meanwhile may be armed already, but does not bring anything back.
      */
-    void onLetGoDone(LetGoReport report);
+    void onReleaseDone(ReleaseReport report);
 
     /** The answer to {@link Guard#leaveRunning}: from now on this process may end without a release. */
     void onLeftRunning();
 
     /** The answer to {@link Guard#removeTag} and {@link Guard#forgetTag}. */
-    void onRemoved(String tag, LetGoOutcome outcome);
+    void onRemoved(String tag, ReleaseOutcome outcome);
 
     /** The guard woke this much late, which uses up fence budget. */
     void onLate(long millis);

@@ -1,6 +1,6 @@
 package io.genericark.guard;
 
-import io.genericark.guard.LetGoReport.Cause;
+import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.Release;
@@ -30,7 +30,7 @@ final class GuardLoop {
             LongSupplier wallMillis,
             Release release,
             Consumer<Answer> answers,
-            Consumer<LetGoReport> log,
+            Consumer<ReleaseReport> log,
             BooleanSupplier successorWaits,
             Runnable reboot,
             Watchdog watchdog,
@@ -47,7 +47,7 @@ final class GuardLoop {
     private final long jumpMillis;
     private final Releases releases;
     private final AtomicInteger forgetting = new AtomicInteger();
-    private Held held = Held.nothing();
+    private HeldResources held = HeldResources.nothing();
     private LastWill will = LastWill.NONE;
     private long leaseNanos = NO_LEASE;
     private long stoodNanos;
@@ -80,7 +80,7 @@ final class GuardLoop {
                 obey(order);
             }
             expired();
-            look();
+            poll();
             endWhenGone();
         }
         return exit.getAsInt();
@@ -107,7 +107,7 @@ final class GuardLoop {
      * While the machine was paused, its lease continued by the clocks of the others; so did one that is still queued.
      */
     private void jumpedOver() {
-        long stoodMillis = clockJump.look().orElse(0);
+        long stoodMillis = clockJump.poll().orElse(0);
         stoodNanos = stoodMillis * 1_000_000;
         if (leaseNanos != NO_LEASE && stoodMillis > jumpMillis) {
             release(Cause.CLOCK_JUMPED);
@@ -129,7 +129,7 @@ final class GuardLoop {
             case Order.Will(LastWill newest) -> will = newest;
             case Order.RemoveTag(String tag) -> removeBeside(held, tag);
             case Order.ForgetTag(String tag) -> forgetBeside(tag);
-            case Order.LetGoNow(long number) -> {
+            case Order.ReleaseNow(long number) -> {
                 if (!releases.isDone(number)) {
                     releasing();
                 }
@@ -189,10 +189,10 @@ final class GuardLoop {
         releases.begin(cause, BY_ITSELF, since, held);
     }
 
-    private void look() {
-        boolean reboots = releases.look(held).stream()
+    private void poll() {
+        boolean reboots = releases.poll(held).stream()
                 .anyMatch(report ->
-                        report.cause() == Cause.LEASE_RAN_OUT || report.outcome() instanceof LetGoOutcome.Left);
+                        report.cause() == Cause.LEASE_RAN_OUT || report.outcome() instanceof ReleaseOutcome.Left);
         if (reboots && held.action() == LossAction.REBOOT) {
             around.reboot().run();
         }
@@ -212,7 +212,7 @@ final class GuardLoop {
     }
 
     /** On a thread of its own: a slow command must not delay the lease check. */
-    private void removeBeside(Held now, String tag) {
+    private void removeBeside(HeldResources now, String tag) {
         Thread.ofPlatform().daemon().name("remove " + tag).start(() -> {
             Release.Result result = one(now, tag);
             around.answers().accept(new Answer.Removed(tag, removed(tag, result)));
@@ -223,9 +223,9 @@ final class GuardLoop {
      * The kit has already failed to remove it: if nothing was found to end, something that cannot be found may still be
      * running.
      */
-    private static LetGoOutcome removed(String tag, Release.Result result) {
+    private static ReleaseOutcome removed(String tag, Release.Result result) {
         boolean foundNothing = result.left().isEmpty() && result.took().isEmpty();
-        return LetGoOutcome.of(
+        return ReleaseOutcome.of(
                 foundNothing ? List.of(new FailedRelease(tag, "nothing of it was found to end")) : result.left());
     }
 
@@ -234,11 +234,11 @@ final class GuardLoop {
         Thread.ofPlatform().daemon().name("forget " + tag).start(() -> {
             List<FailedRelease> left = around.release().forget(tag);
             forgetting.decrementAndGet();
-            around.answers().accept(new Answer.Removed(tag, LetGoOutcome.of(left)));
+            around.answers().accept(new Answer.Removed(tag, ReleaseOutcome.of(left)));
         });
     }
 
-    private Release.Result one(Held now, String tag) {
+    private Release.Result one(HeldResources now, String tag) {
         try {
             return around.release().one(now.mark(), tag, now.fenceMillis());
         } catch (RuntimeException | Error e) {

@@ -39,46 +39,46 @@ public final class GuardMain {
             System.exit(2);
         }
         Path directory = Path.of(args[2]);
-        Rehearsal.perform(directory);
-        Unheard unheard = new Unheard(directory);
-        Voice voice = new Voice(Path.of(args[0]), unheard);
+        ReleaseWarmUp.perform(directory);
+        UndeliveredNotices undelivered = new UndeliveredNotices(directory);
+        GuardOutput output = new GuardOutput(Path.of(args[0]), undelivered);
         BlockingQueue<Order> orders = new LinkedBlockingQueue<>();
-        Thread.ofPlatform().daemon().name("orders").start(() -> read(orders, voice));
+        Thread.ofPlatform().daemon().name("orders").start(() -> read(orders, output));
         HeldFiles files = new HeldFiles(new ReleaseFiles(directory));
         Path sysrq = Path.of(args[1]);
-        ReleaseLock lock = lock(directory, voice);
-        Watchdog watchdog = watchdog(args[4], voice);
+        ReleaseLock lock = lock(directory, output);
+        Watchdog watchdog = watchdog(args[4], output);
         GuardLoop.Surroundings around = new GuardLoop.Surroundings(
                 Boottime::nanos,
                 System::currentTimeMillis,
                 new Release(files),
-                voice::answer,
-                voice::log,
-                () -> isAwaited(lock, voice),
-                () -> reboot(sysrq, voice),
+                output::answer,
+                output::log,
+                () -> isAwaited(lock, output),
+                () -> reboot(sysrq, output),
                 watchdog,
-                new WillSender(voice::log));
+                new WillSender(output::log));
         GuardLoop loop = new GuardLoop(orders, around, Long.parseLong(args[3]));
-        StepKeeper.start(files, directory, voice::answer);
+        StepWriter.start(files, directory, output::answer);
         var _ = ResidentMemory.lock(); // the node has the same rights, and reports a refusal
-        voice.answer(new Answer.Ready(priority()));
-        unheard.take().forEach(voice::repeat);
+        output.answer(new Answer.Ready(priority()));
+        undelivered.take().forEach(output::repeat);
         int exit = loop.run();
         if (exit == 0) {
             watchdog.disarm();
         } else {
-            voice.log("the guard of this node's next start takes over what is left");
+            output.log("the guard of this node's next start takes over what is left");
         }
-        voice.flush(Duration.ofSeconds(1));
+        output.flush(Duration.ofSeconds(1));
         lock.close();
         System.exit(exit);
     }
 
     /** The guard of an earlier start may still be releasing: it must not end what this node starts. */
-    private static ReleaseLock lock(Path directory, Voice voice) throws IOException, InterruptedException {
+    private static ReleaseLock lock(Path directory, GuardOutput output) throws IOException, InterruptedException {
         Optional<ReleaseLock> lock = ReleaseLock.takeOver(directory, PATIENCE);
         while (lock.isEmpty()) {
-            voice.answer(new Answer.Notice(
+            output.answer(new Answer.Notice(
                     "an earlier guard is still releasing what this node held",
                     "nothing is started here before it has ended",
                     "see its log; if it does not go on, end it: fuser -k " + directory.resolve("lock")));
@@ -88,24 +88,24 @@ public final class GuardMain {
     }
 
     /** When in doubt, nobody is kept waiting: a later guard releases everything, too. */
-    private static boolean isAwaited(ReleaseLock lock, Voice voice) {
+    private static boolean isAwaited(ReleaseLock lock, GuardOutput output) {
         try {
             return lock.isAwaited();
         } catch (IOException e) {
-            voice.log("cannot tell whether another guard waits: " + e);
+            output.log("cannot tell whether another guard waits: " + e);
             return true;
         }
     }
 
     /** Without a usable watchdog, the machine is protected by its guard alone. */
-    private static Watchdog watchdog(String device, Voice voice) {
+    private static Watchdog watchdog(String device, GuardOutput output) {
         if (device.isEmpty()) {
             return Watchdog.NONE;
         }
         try {
             return Watchdog.open(Path.of(device));
         } catch (IOException e) {
-            voice.answer(new Answer.Notice(
+            output.answer(new Answer.Notice(
                     "the watchdog " + device + " cannot be used",
                     e + "; nothing reboots this machine when guard and node hang",
                     "load its kernel module, end what else uses it, or correct ark.guard.watchdog"));
@@ -113,31 +113,31 @@ public final class GuardMain {
         }
     }
 
-    private static void read(BlockingQueue<Order> orders, Voice voice) {
+    private static void read(BlockingQueue<Order> orders, GuardOutput output) {
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 try {
                     orders.add(OrderLines.parse(line));
                 } catch (IllegalArgumentException e) {
-                    voice.answer(new Answer.Refused(line.split(" ", 2)[0] + ": " + e.getMessage()));
+                    output.answer(new Answer.Refused(line.split(" ", 2)[0] + ": " + e.getMessage()));
                 }
             }
         } catch (IOException e) {
-            voice.answer(new Answer.Refused("standard input: " + e));
+            output.answer(new Answer.Refused("standard input: " + e));
             orders.add(new Order.Will(LastWill.NONE)); // the node may be alive
         } finally {
-            voice.nobodyHears();
+            output.nobodyHears();
             orders.add(new Order.InputEnded());
         }
     }
 
-    private static void reboot(Path sysrq, Voice voice) {
+    private static void reboot(Path sysrq, GuardOutput output) {
         try {
-            voice.log("reboot through " + sysrq);
-            voice.flush(Duration.ofMillis(100));
+            output.log("reboot through " + sysrq);
+            output.flush(Duration.ofMillis(100));
             Files.writeString(sysrq, "b", StandardOpenOption.WRITE);
         } catch (IOException e) {
-            voice.log("REBOOT FAILED: " + e);
+            output.log("REBOOT FAILED: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -30,7 +30,8 @@ public record LastWill(long longestCallMillis, Path callsFile, Map<InetSocketAdd
 
     /** {@code MILLIS FILE ADDRESS,PORT,BASE64 ...} */
     String format() {
-        return longestCallMillis + " " + Word.of(callsFile.toAbsolutePath().toString())
+        return longestCallMillis + " "
+                + LineEscape.of(callsFile.toAbsolutePath().toString())
                 + datagrams.entrySet().stream()
                         .map(each -> " "
                                 + Objects.requireNonNull(each.getKey().getAddress())
@@ -61,7 +62,7 @@ public record LastWill(long longestCallMillis, Path callsFile, Map<InetSocketAdd
                     new InetSocketAddress(InetAddress.ofLiteral(parts[0]), Integer.parseInt(parts[1])),
                     ByteBuffer.wrap(Base64.getDecoder().decode(parts[2])));
         }
-        return new LastWill(Long.parseLong(words.getFirst()), Path.of(Word.text(words.get(1))), datagrams);
+        return new LastWill(Long.parseLong(words.getFirst()), Path.of(LineEscape.text(words.get(1))), datagrams);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.genericark.guard;
 
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import io.genericark.release.Release;
 
 /** An order from the node to the guard. Each replaces earlier ones of the same kind. */
@@ -9,9 +9,9 @@ sealed interface Order {
     record Lease(long untilNanos) implements Order {}
 
     /** Processes with {@code ARK_GUARD=value} in their environment are held. */
-    record Marker(Mark mark) implements Order {
+    record Marker(ProcessMarker mark) implements Order {
         Marker(String value) {
-            this(new Mark(Release.GUARD, value));
+            this(new ProcessMarker(Release.GUARD, value));
         }
     }
 
@@ -47,7 +47,7 @@ sealed interface Order {
     }
 
     /** Release everything at once; if this number is already done, only the answer is repeated. */
-    record LetGoNow(long number) implements Order {}
+    record ReleaseNow(long number) implements Order {}
 
     /** Let everything run without a lease, also when standard input ends, until the next lease or request for a release. */
     record LeaveRunning() implements Order {}

@@ -6,12 +6,12 @@ import io.genericark.guard.Order.ForgetTag;
 import io.genericark.guard.Order.InputEnded;
 import io.genericark.guard.Order.Lease;
 import io.genericark.guard.Order.LeaveRunning;
-import io.genericark.guard.Order.LetGoNow;
 import io.genericark.guard.Order.Marker;
 import io.genericark.guard.Order.Quit;
+import io.genericark.guard.Order.ReleaseNow;
 import io.genericark.guard.Order.RemoveTag;
 import io.genericark.guard.Order.Will;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.util.Locale;
 
 /** Orders as lines of text, {@code verb argument}. */
@@ -21,13 +21,13 @@ final class OrderLines {
     static String format(Order order) {
         return switch (order) {
             case Lease(long untilNanos) -> "lease " + untilNanos;
-            case Marker(Mark mark) -> "marker " + mark.value();
+            case Marker(ProcessMarker mark) -> "marker " + mark.value();
             case Action(LossAction action) -> "action " + action.name().toLowerCase(Locale.ROOT);
             case FenceMillis(long millis) -> "fence-millis " + millis;
             case Will(LastWill will) -> "last-will " + will.format();
-            case RemoveTag(String tag) -> "remove-tag " + Word.of(tag);
-            case ForgetTag(String tag) -> "forget-tag " + Word.of(tag);
-            case LetGoNow(long number) -> "let-go " + number;
+            case RemoveTag(String tag) -> "remove-tag " + LineEscape.of(tag);
+            case ForgetTag(String tag) -> "forget-tag " + LineEscape.of(tag);
+            case ReleaseNow(long number) -> "let-go " + number;
             case LeaveRunning() -> "leave-running";
             case Quit() -> "quit";
             case InputEnded() -> throw new IllegalArgumentException("the end of input is not a line");
@@ -45,9 +45,9 @@ final class OrderLines {
             case "action" -> new Action(LossAction.valueOf(argument.toUpperCase(Locale.ROOT)));
             case "fence-millis" -> new FenceMillis(Long.parseLong(argument));
             case "last-will" -> new Will(LastWill.parse(argument));
-            case "remove-tag" -> new RemoveTag(Word.text(argument));
-            case "forget-tag" -> new ForgetTag(Word.text(argument));
-            case "let-go" -> new LetGoNow(Long.parseLong(argument));
+            case "remove-tag" -> new RemoveTag(LineEscape.text(argument));
+            case "forget-tag" -> new ForgetTag(LineEscape.text(argument));
+            case "let-go" -> new ReleaseNow(Long.parseLong(argument));
             case "leave-running" -> new LeaveRunning();
             case "quit" -> new Quit();
             default -> throw new IllegalArgumentException("unknown order '" + verb + "'");

@@ -1,6 +1,6 @@
 package io.genericark.guard;
 
-import io.genericark.guard.LetGoReport.Cause;
+import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.Release;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class Releases {
     private final Release release;
     private final LongSupplier boottimeNanos;
     private final Consumer<Answer> answers;
-    private final Consumer<LetGoReport> log;
+    private final Consumer<ReleaseReport> log;
     private final List<Wanted> waiting = new ArrayList<>();
     private @Nullable UnderWay underWay;
     private @Nullable UnderWay toldOf;
@@ -66,7 +66,7 @@ final class Releases {
     /** A release that left something, and when to retry it: the longer it takes, the longer the pauses. */
     private record Unfinished(Wanted first, long heldSinceNanos, long dueNanos, long againNanos) {}
 
-    Releases(Release release, LongSupplier boottimeNanos, Consumer<Answer> answers, Consumer<LetGoReport> log) {
+    Releases(Release release, LongSupplier boottimeNanos, Consumer<Answer> answers, Consumer<ReleaseReport> log) {
         this.release = release;
         this.boottimeNanos = boottimeNanos;
         this.answers = answers;
@@ -77,9 +77,9 @@ final class Releases {
      * The node requests a release. If this number is done, only the answer is repeated: something may have been started
      * since.
      */
-    void asked(long number, Held held) {
+    void asked(long number, HeldResources held) {
         if (isDone(number)) {
-            answers.accept(new Answer.LetGoDone(number, new LetGoOutcome.Done(), 0));
+            answers.accept(new Answer.ReleaseDone(number, new ReleaseOutcome.Done(), 0));
         } else if (underWay != null && isWanted(underWay.wanted, number)) {
             if (underWay.isOverdue(now())) {
                 stillRunning(underWay).forEach(this::answer);
@@ -98,7 +98,7 @@ final class Releases {
     }
 
     /** Starts a release, or queues it behind the running one. */
-    void begin(Cause cause, long number, long sinceNanos, Held held) {
+    void begin(Cause cause, long number, long sinceNanos, HeldResources held) {
         answers.accept(new Answer.LettingGo(cause));
         waiting.add(new Wanted(cause, number, now(), sinceNanos));
         next(held);
@@ -107,8 +107,8 @@ final class Releases {
     /**
      * Checks progress, and retries what was left. Returns what has ended or become overdue since, except for retries.
      */
-    List<LetGoReport> look(Held held) {
-        List<LetGoReport> news = news();
+    List<ReleaseReport> poll(HeldResources held) {
+        List<ReleaseReport> news = news();
         Unfinished left = unfinished;
         if (underWay == null && waiting.isEmpty() && left != null && now() >= left.againNanos) {
             start(List.of(left.first), held);
@@ -117,7 +117,7 @@ final class Releases {
         return news;
     }
 
-    private List<LetGoReport> news() {
+    private List<ReleaseReport> news() {
         UnderWay last = underWay;
         if (last == null) {
             return List.of();
@@ -128,21 +128,21 @@ final class Releases {
         }
         if (last.isOverdue(now()) && !last.equals(toldOf)) {
             toldOf = last;
-            List<LetGoReport> overdue = isAgain(last) ? List.of() : stillRunning(last);
+            List<ReleaseReport> overdue = isAgain(last) ? List.of() : stillRunning(last);
             overdue.forEach(log.andThen(this::answer));
             return overdue;
         }
         return List.of();
     }
 
-    private void next(Held held) {
+    private void next(HeldResources held) {
         if (underWay == null && !waiting.isEmpty()) {
             start(List.copyOf(waiting), held);
             waiting.clear();
         }
     }
 
-    private void start(List<Wanted> wanted, Held held) {
+    private void start(List<Wanted> wanted, HeldResources held) {
         long since = unfinished != null ? unfinished.heldSinceNanos : wanted.getFirst().sinceNanos;
         long due = since + release.allowedMillis(held.fenceMillis()) * NANOS_PER_MILLI;
         var result = new CompletableFuture<Release.Result>();
@@ -160,11 +160,11 @@ final class Releases {
         return unfinished != null && unfinished.first.equals(which.wanted.getFirst());
     }
 
-    private List<LetGoReport> end(UnderWay last) {
+    private List<ReleaseReport> end(UnderWay last) {
         Release.Result result = last.result.join();
-        LetGoOutcome outcome = LetGoOutcome.of(result.left());
+        ReleaseOutcome outcome = ReleaseOutcome.of(result.left());
         boolean again = isAgain(last);
-        if (outcome instanceof LetGoOutcome.Done) {
+        if (outcome instanceof ReleaseOutcome.Done) {
             unfinished = null;
             last.wanted.forEach(each -> lastDone = Math.max(lastDone, each.number));
             Lateness.of(result.took(), (last.beganNanos - last.heldSinceNanos) / NANOS_PER_MILLI)
@@ -175,32 +175,32 @@ final class Releases {
             unfinished = new Unfinished(first, last.heldSinceNanos, last.dueNanos, now() + pause);
         }
         if (!again) {
-            List<LetGoReport> reports = reports(last, outcome);
+            List<ReleaseReport> reports = reports(last, outcome);
             reports.forEach(log.andThen(this::answer));
             return reports;
         }
-        if (outcome instanceof LetGoOutcome.Done) {
+        if (outcome instanceof ReleaseOutcome.Done) {
             reports(last, outcome).forEach(log);
         }
         return List.of();
     }
 
     /** Reports of a release that is still running: what it will leave is not known yet. */
-    private List<LetGoReport> stillRunning(UnderWay which) {
+    private List<ReleaseReport> stillRunning(UnderWay which) {
         List<FailedRelease> left = new ArrayList<>(release.underWay());
         left.add(new FailedRelease(FailedRelease.OF_THE_NODE, "the release goes on"));
-        return reports(which, new LetGoOutcome.Left(left));
+        return reports(which, new ReleaseOutcome.Left(left));
     }
 
-    private List<LetGoReport> reports(UnderWay which, LetGoOutcome outcome) {
+    private List<ReleaseReport> reports(UnderWay which, ReleaseOutcome outcome) {
         return which.wanted.stream()
-                .map(each ->
-                        new LetGoReport(each.cause, each.number, outcome, (now() - each.beganNanos) / NANOS_PER_MILLI))
+                .map(each -> new ReleaseReport(
+                        each.cause, each.number, outcome, (now() - each.beganNanos) / NANOS_PER_MILLI))
                 .toList();
     }
 
-    private void answer(LetGoReport report) {
-        answers.accept(new Answer.LetGoDone(report.number(), report.outcome(), report.tookMillis()));
+    private void answer(ReleaseReport report) {
+        answers.accept(new Answer.ReleaseDone(report.number(), report.outcome(), report.tookMillis()));
     }
 
     boolean isUnderWay() {

@@ -14,7 +14,7 @@
  *   <li>{@code Releases} does it, one release after the other, by {@link io.genericark.release.Release}; {@code Lateness} reports those
  *       that took longer than other nodes wait.
  *   <li>{@code WillSender} tells the other nodes when the node has died and everything is released: {@link io.genericark.guard.LastWill}.
- *   <li>{@code StepKeeper} keeps the release steps in memory and on disk the same.
+ *   <li>{@code StepWriter} keeps the release steps in memory and on disk the same.
  *   <li>{@link io.genericark.guard.ClockJump} detects that the machine was paused; the node uses it too.
  * </ul>
  *

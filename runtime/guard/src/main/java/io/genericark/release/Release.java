@@ -1,7 +1,7 @@
 package io.genericark.release;
 
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseFiles.Found;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,11 +32,11 @@ public final class Release {
     private static final long KILL_RESERVE_MILLIS = 500;
 
     /** On a busy machine it takes a while to identify every process; this delays only the answer. */
-    private static final Duration LAST_LOOK = Duration.ofSeconds(2);
+    private static final Duration LAST_CHECK = Duration.ofSeconds(2);
 
     private final HeldFiles files;
     private final StepRuns runs = new StepRuns();
-    private final Killing killing = new Killing();
+    private final ProcessKiller killer = new ProcessKiller();
 
     public Release(HeldFiles files) {
         this.files = files;
@@ -70,13 +70,14 @@ public final class Release {
     public record Took(String tag, long millis, long allowedMillis) {}
 
     /** Releases all processes that carry the mark, and all resources that have steps. */
-    public Result all(Optional<Mark> mark, long fenceMillis) {
+    public Result all(Optional<ProcessMarker> mark, long fenceMillis) {
         return release(mark.map(Set::of).orElse(Set.of()), tag -> true, fenceMillis);
     }
 
     /** Releases one resource. */
-    public Result one(Optional<Mark> mark, String tag, long fenceMillis) {
-        Set<Mark> marks = mark.map(node -> Set.of(node, new Mark(TAG, tag))).orElse(Set.of());
+    public Result one(Optional<ProcessMarker> mark, String tag, long fenceMillis) {
+        Set<ProcessMarker> marks =
+                mark.map(node -> Set.of(node, new ProcessMarker(TAG, tag))).orElse(Set.of());
         return release(marks, tag::equals, fenceMillis);
     }
 
@@ -107,12 +108,12 @@ public final class Release {
                 .reduce(fenceMillis, Math::max);
     }
 
-    private Result release(Set<Mark> marks, Predicate<String> whose, long fenceMillis) {
+    private Result release(Set<ProcessMarker> marks, Predicate<String> whose, long fenceMillis) {
         long began = Boottime.nanos();
         Duration killWithin = Duration.ofMillis(Math.min(fenceMillis, KILL_RESERVE_MILLIS) / 2);
-        CompletableFuture<Killing.Killed> killed = killing.begin(marks, killWithin);
+        CompletableFuture<ProcessKiller.Killed> killed = killer.begin(marks, killWithin);
         Found found = files.steps(killWithin);
-        var _ = Killing.await(killed, killWithin.minusNanos(Boottime.nanos() - began));
+        var _ = ProcessKiller.await(killed, killWithin.minusNanos(Boottime.nanos() - began));
         List<FailedRelease> left = new ArrayList<>();
         found.unreadable().forEach((tag, why) -> {
             if (tag.isEmpty() || whose.test(tag)) {
@@ -121,7 +122,7 @@ public final class Release {
         });
         List<Took> took = new ArrayList<>();
         SortedMap<String, ReleaseSteps> done = run(found, whose, fenceMillis, began, left, took);
-        Killing.Killed last = killing.end(marks, LAST_LOOK);
+        ProcessKiller.Killed last = killer.end(marks, LAST_CHECK);
         left.addAll(last.left());
         if (last.left().isEmpty()) {
             forget(done);
@@ -132,7 +133,8 @@ public final class Release {
     }
 
     /** Empty when there were no processes to end. */
-    private static Optional<Took> ofProcesses(Killing.Killed first, Killing.Killed last, long began, long fenceMillis) {
+    private static Optional<Took> ofProcesses(
+            ProcessKiller.Killed first, ProcessKiller.Killed last, long began, long fenceMillis) {
         if (first.ended() + last.ended() == 0) {
             return Optional.empty();
         }

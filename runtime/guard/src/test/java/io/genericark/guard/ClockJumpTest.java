@@ -17,7 +17,7 @@ class ClockJumpTest {
     private OptionalLong lookAt(long wall, long boottime) {
         wallMillis.set(wall);
         boottimeNanos.set(boottime);
-        return clockJump.look();
+        return clockJump.poll();
     }
 
     @Test
@@ -25,10 +25,10 @@ class ClockJumpTest {
         AtomicInteger looks = new AtomicInteger();
         ClockJump slow = new ClockJump(
                 wallMillis::get, () -> looks.incrementAndGet() == 3 ? 5_000 * MILLI : boottimeNanos.get());
-        assertThat(slow.look()).isEmpty();
+        assertThat(slow.poll()).isEmpty();
         boottimeNanos.set(5_007 * MILLI);
         wallMillis.set(55_000);
-        assertThat(slow.look()).isEmpty();
+        assertThat(slow.poll()).isEmpty();
     }
 
     @Test

@@ -19,26 +19,26 @@ class GuardLinesTest {
                 new Order.RemoveTag("vip"),
                 new Order.RemoveTag("my web"),
                 new Order.RemoveTag("受注\u3000二\n+%20"),
-                new Order.LetGoNow(1),
+                new Order.ReleaseNow(1),
                 new Order.LeaveRunning(),
                 new Order.Quit());
     }
 
     static List<Answer> answers() {
-        LetGoOutcome left = LetGoOutcome.of(List.of(
+        ReleaseOutcome left = ReleaseOutcome.of(List.of(
                 new FailedRelease("vip", "ip addr del: exit 2"), new FailedRelease("", "process 7\ndoes not end")));
         return List.of(
                 new Answer.Ready(Answer.Priority.REALTIME),
                 new Answer.Armed(-5),
                 new Answer.TooLate(5),
-                new Answer.LettingGo(LetGoReport.Cause.LEASE_RAN_OUT),
-                new Answer.LetGoDone(0, new LetGoOutcome.Done(), 12),
-                new Answer.LetGoDone(7, left, 12),
+                new Answer.LettingGo(ReleaseReport.Cause.LEASE_RAN_OUT),
+                new Answer.ReleaseDone(0, new ReleaseOutcome.Done(), 12),
+                new Answer.ReleaseDone(7, left, 12),
                 new Answer.LeftRunning(),
-                new Answer.Removed("vip", new LetGoOutcome.Done()),
+                new Answer.Removed("vip", new ReleaseOutcome.Done()),
                 new Answer.Removed("vip", left),
                 new Answer.Removed("my web", left),
-                new Answer.Removed("受注\u3000二\n+%20", new LetGoOutcome.Done()),
+                new Answer.Removed("受注\u3000二\n+%20", new ReleaseOutcome.Done()),
                 new Answer.Late(3),
                 new Answer.Notice("what", "why it matters", ""),
                 new Answer.Held("2 processes"),

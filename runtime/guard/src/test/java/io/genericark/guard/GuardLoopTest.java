@@ -2,7 +2,7 @@ package io.genericark.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.guard.LetGoReport.Cause;
+import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.release.CallsInFlight;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.HeldFiles;
@@ -48,7 +48,7 @@ class GuardLoopTest {
     private final AtomicInteger reboots = new AtomicInteger();
     private final BlockingQueue<Order> orders = new LinkedBlockingQueue<>();
     private final List<Answer> answers = new CopyOnWriteArrayList<>();
-    private final List<LetGoReport> reports = new CopyOnWriteArrayList<>();
+    private final List<ReleaseReport> reports = new CopyOnWriteArrayList<>();
     private final List<String> logged = new CopyOnWriteArrayList<>();
     private final List<Integer> exits = new ArrayList<>();
     private Thread thread = Thread.currentThread();
@@ -156,27 +156,27 @@ class GuardLoopTest {
     @Test
     void rebootIsForALeaseThatRanOutAndForWhatWasLeft() throws IOException {
         orders.add(new Order.Action(LossAction.REBOOT));
-        orders.add(new Order.LetGoNow(1));
+        orders.add(new Order.ReleaseNow(1));
         awaitReport(Cause.ASKED);
         arm(101);
         passSeconds(1);
         awaitReport(Cause.LEASE_RAN_OUT);
         await().until(() -> reboots.get() == 1);
         new ReleaseFiles(directory).write("vip", steps("false"));
-        orders.add(new Order.LetGoNow(2));
+        orders.add(new Order.ReleaseNow(2));
         await().until(() -> reboots.get() == 2);
     }
 
     @Test
     void anOrderThatIsRepeatedAfterItWasDoneIsAnsweredAndDoesNothing() throws IOException {
-        orders.add(new Order.LetGoNow(1));
-        await().until(() -> letGoAnswers(1, LetGoOutcome.Done.class) == 1);
+        orders.add(new Order.ReleaseNow(1));
+        await().until(() -> releaseAnswers(1, ReleaseOutcome.Done.class) == 1);
         new ReleaseFiles(directory).write("vip", steps("true"));
-        orders.add(new Order.LetGoNow(1));
-        await().until(() -> letGoAnswers(1, LetGoOutcome.Done.class) == 2);
+        orders.add(new Order.ReleaseNow(1));
+        await().until(() -> releaseAnswers(1, ReleaseOutcome.Done.class) == 2);
         assertThat(new ReleaseFiles(directory).read()).containsKey("vip");
-        orders.add(new Order.LetGoNow(2));
-        await().until(() -> letGoAnswers(2, LetGoOutcome.Done.class) == 1);
+        orders.add(new Order.ReleaseNow(2));
+        await().until(() -> releaseAnswers(2, ReleaseOutcome.Done.class) == 1);
         assertThat(new ReleaseFiles(directory).read()).isEmpty();
     }
 
@@ -184,11 +184,11 @@ class GuardLoopTest {
     void anOrderThatLeftSomethingIsDoneAgainWhenItIsRepeated() throws IOException {
         Path gate = directory.resolveSibling("gate-" + directory.getFileName());
         new ReleaseFiles(directory).write("vip", steps("test", "-e", gate.toString()));
-        orders.add(new Order.LetGoNow(1));
-        await().until(() -> letGoAnswers(1, LetGoOutcome.Left.class) == 1);
+        orders.add(new Order.ReleaseNow(1));
+        await().until(() -> releaseAnswers(1, ReleaseOutcome.Left.class) == 1);
         Files.createFile(gate);
-        orders.add(new Order.LetGoNow(1));
-        await().until(() -> letGoAnswers(1, LetGoOutcome.Done.class) == 1);
+        orders.add(new Order.ReleaseNow(1));
+        await().until(() -> releaseAnswers(1, ReleaseOutcome.Done.class) == 1);
         Files.delete(gate);
     }
 
@@ -199,19 +199,19 @@ class GuardLoopTest {
         arm(101);
         passSeconds(1);
         awaitReport(Cause.LEASE_RAN_OUT);
-        assertThat(reports.getFirst().outcome()).isInstanceOf(LetGoOutcome.Left.class);
+        assertThat(reports.getFirst().outcome()).isInstanceOf(ReleaseOutcome.Left.class);
         Files.createFile(gate);
         passSeconds(1);
         await().until(() -> reports.size() == 2);
         assertThat(reports.getLast())
-                .isEqualTo(new LetGoReport(Cause.LEASE_RAN_OUT, 0, new LetGoOutcome.Done(), 1_000));
+                .isEqualTo(new ReleaseReport(Cause.LEASE_RAN_OUT, 0, new ReleaseOutcome.Done(), 1_000));
         assertThat(new ReleaseFiles(directory).read()).isEmpty();
         Files.delete(gate);
     }
 
-    private long letGoAnswers(long number, Class<? extends LetGoOutcome> outcome) {
+    private long releaseAnswers(long number, Class<? extends ReleaseOutcome> outcome) {
         return answers.stream()
-                .filter(answer -> answer instanceof Answer.LetGoDone done
+                .filter(answer -> answer instanceof Answer.ReleaseDone done
                         && done.number() == number
                         && outcome.isInstance(done.outcome()))
                 .count();
@@ -224,15 +224,15 @@ class GuardLoopTest {
         orders.add(new Order.InputEnded());
         awaitReport(Cause.PIPE_CLOSED);
         passSeconds(3_600);
-        awaitAnswerTo(new Order.LetGoNow(0), 1);
-        awaitAnswerTo(new Order.LetGoNow(0), 2);
+        awaitAnswerTo(new Order.ReleaseNow(0), 1);
+        awaitAnswerTo(new Order.ReleaseNow(0), 2);
         assertThat(exits).isEmpty();
 
         Files.createFile(gate);
         passTimeUntilTheLoopEnds();
 
         assertThat(exits).containsExactly(0);
-        assertThat(reports.getLast().outcome()).isEqualTo(new LetGoOutcome.Done());
+        assertThat(reports.getLast().outcome()).isEqualTo(new ReleaseOutcome.Done());
         Files.delete(gate);
     }
 
@@ -254,7 +254,7 @@ class GuardLoopTest {
         arm(200);
         orders.add(new Order.InputEnded());
         thread.join();
-        assertThat(reports).extracting(LetGoReport::cause).containsExactly(Cause.PIPE_CLOSED);
+        assertThat(reports).extracting(ReleaseReport::cause).containsExactly(Cause.PIPE_CLOSED);
     }
 
     @Test
@@ -263,7 +263,7 @@ class GuardLoopTest {
         passSeconds(1);
         awaitReport(Cause.LEASE_RAN_OUT);
         orders.add(new Order.LeaveRunning());
-        awaitAnswerTo(new Order.LetGoNow(0), 1);
+        awaitAnswerTo(new Order.ReleaseNow(0), 1);
         assertThat(answers).doesNotContain(new Answer.LeftRunning());
     }
 
@@ -278,7 +278,7 @@ class GuardLoopTest {
         assertThat(reports)
                 .singleElement()
                 .satisfies(report -> assertThat(report.outcome())
-                        .isEqualTo(LetGoOutcome.of(List.of(new FailedRelease("vip", "false: exit 1")))));
+                        .isEqualTo(ReleaseOutcome.of(List.of(new FailedRelease("vip", "false: exit 1")))));
     }
 
     @Test
@@ -287,7 +287,7 @@ class GuardLoopTest {
         for (int i = 1; i <= 5; i++) {
             int fed = i;
             wallAheadMillis.addAndGet(200);
-            awaitAnswerTo(new Order.LetGoNow(0), fed);
+            awaitAnswerTo(new Order.ReleaseNow(0), fed);
         }
         awaitReport(Cause.LEASE_RAN_OUT);
     }
@@ -295,7 +295,7 @@ class GuardLoopTest {
     /** After this, the loop has checked the clocks. */
     private void awaitAnswerTo(Order order, int times) {
         orders.add(order);
-        await().until(() -> letGoAnswers(0, LetGoOutcome.Done.class) >= times);
+        await().until(() -> releaseAnswers(0, ReleaseOutcome.Done.class) >= times);
     }
 
     @Test
@@ -307,16 +307,16 @@ class GuardLoopTest {
         awaitReport(Cause.LEASE_RAN_OUT);
         long fed = Files.size(device());
         passSeconds(1); // now others may act
-        awaitAnswerTo(new Order.LetGoNow(0), 1);
+        awaitAnswerTo(new Order.ReleaseNow(0), 1);
         passSeconds(1);
-        awaitAnswerTo(new Order.LetGoNow(0), 2);
+        awaitAnswerTo(new Order.ReleaseNow(0), 2);
         passSeconds(1);
-        awaitAnswerTo(new Order.LetGoNow(0), 3);
+        awaitAnswerTo(new Order.ReleaseNow(0), 3);
         assertThat(Files.size(device())).isLessThanOrEqualTo(fed + 1);
         new ReleaseFiles(directory).remove("vip");
         await().until(() -> {
             passSeconds(1); // a try that has begun before may fail, and the next one is a second later
-            return reports.getLast().outcome() instanceof LetGoOutcome.Done;
+            return reports.getLast().outcome() instanceof ReleaseOutcome.Done;
         });
         passSeconds(1);
         await().until(() -> Files.size(device()) > fed + 1);
@@ -331,7 +331,7 @@ class GuardLoopTest {
             new ReleaseFiles(directory).write("vip", steps("false"));
             orders.add(new Order.InputEnded());
             awaitReport(Cause.PIPE_CLOSED);
-            awaitAnswerTo(new Order.LetGoNow(0), 2);
+            awaitAnswerTo(new Order.ReleaseNow(0), 2);
             assertThat(hasArrived(peer)).isFalse();
 
             new ReleaseFiles(directory).remove("vip");
@@ -353,10 +353,10 @@ class GuardLoopTest {
         try (DatagramChannel peer = peerWithWill(2_000)) {
             orders.add(new Order.InputEnded());
             awaitReport(Cause.PIPE_CLOSED);
-            awaitAnswerTo(new Order.LetGoNow(0), 2);
+            awaitAnswerTo(new Order.ReleaseNow(0), 2);
             passSeconds(1);
-            awaitAnswerTo(new Order.LetGoNow(0), 3);
-            awaitAnswerTo(new Order.LetGoNow(0), 4);
+            awaitAnswerTo(new Order.ReleaseNow(0), 3);
+            awaitAnswerTo(new Order.ReleaseNow(0), 4);
             assertThat(hasArrived(peer)).isFalse();
             passSeconds(1);
             await().until(() -> hasArrived(peer));

@@ -2,11 +2,11 @@ package io.genericark.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.guard.LetGoReport.Cause;
+import io.genericark.guard.ReleaseReport.Cause;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.NewThreads;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
 import io.genericark.release.FailedRelease;
 import io.genericark.release.ReleaseFiles;
@@ -39,7 +39,7 @@ class GuardTest {
     @TempDir
     Path directory;
 
-    private final Mark mark = new Order.Marker(UUID.randomUUID().toString()).mark();
+    private final ProcessMarker mark = new Order.Marker(UUID.randomUUID().toString()).mark();
     private final RecordingListener news = new RecordingListener();
     private Optional<Guard> started = Optional.empty();
 
@@ -64,9 +64,9 @@ class GuardTest {
         Guard guard = start(LossAction.KILL);
         Process held = held("sleep 600 & sleep 600 & wait");
         guard.extendLease(Boottime.nanos() + 1_000_000);
-        LetGoReport report = letGoReport(guard);
+        ReleaseReport report = releaseReport(guard);
         assertThat(report.cause()).isEqualTo(Cause.LEASE_RAN_OUT);
-        assertThat(report.outcome()).isEqualTo(new LetGoOutcome.Done());
+        assertThat(report.outcome()).isEqualTo(new ReleaseOutcome.Done());
         awaitNothingMarked();
         held.waitFor();
         assertThat(news.lettingGo).containsOnly(Cause.LEASE_RAN_OUT);
@@ -81,8 +81,8 @@ class GuardTest {
         Guard guard = start(LossAction.KILL);
         held("setsid sleep 600 >/dev/null 2>&1 & exit 0").waitFor();
         await().until(() -> MarkedProcesses.find(mark).size() == 1);
-        guard.letGo(1);
-        assertThat(next(news.letGoDone).outcome()).isEqualTo(new LetGoOutcome.Done());
+        guard.releaseAll(1);
+        assertThat(next(news.releaseDone).outcome()).isEqualTo(new ReleaseOutcome.Done());
         awaitNothingMarked();
     }
 
@@ -95,10 +95,10 @@ class GuardTest {
         long second = first + LONG_NANOS;
         guard.extendLease(second);
         await().until(() -> guard.armedUntilNanos() == second && Boottime.nanos() > first + 100_000_000);
-        assertThat(news.letGoDone).isEmpty();
+        assertThat(news.releaseDone).isEmpty();
         assertThat(held.isAlive()).isTrue();
         guard.extendLease(Boottime.nanos());
-        assertThat(next(news.letGoDone).cause()).isEqualTo(Cause.LEASE_RAN_OUT);
+        assertThat(next(news.releaseDone).cause()).isEqualTo(Cause.LEASE_RAN_OUT);
         held.waitFor();
     }
 
@@ -135,10 +135,10 @@ class GuardTest {
         files.write("vip", steps("sh", "-c", "echo \"$ARK_GUARD\" > " + ran));
         files.write("fs", steps("sh", "-c", "echo target is busy; exit 32"));
         files.write("none", steps("/no/such/command"));
-        guard.letGo(1);
-        assertThat(next(news.letGoDone).outcome())
+        guard.releaseAll(1);
+        assertThat(next(news.releaseDone).outcome())
                 .isInstanceOfSatisfying(
-                        LetGoOutcome.Left.class,
+                        ReleaseOutcome.Left.class,
                         left -> assertThat(left.leftovers())
                                 .anySatisfy(fs -> assertThat(fs)
                                         .isEqualTo(new FailedRelease(
@@ -163,16 +163,17 @@ class GuardTest {
                         "echo begun >> %s; until [ -e %s ]; do sleep 0.02; done; echo ended >> %s"
                                 .formatted(ran, gate, ran)));
         files.write("vip", steps("sh", "-c", "echo vip >> " + directory.resolve("vip")));
-        guard.letGo(1);
-        LetGoReport late = next(news.letGoDone);
+        guard.releaseAll(1);
+        ReleaseReport late = next(news.releaseDone);
         assertThat(late.outcome())
                 .isInstanceOfSatisfying(
-                        LetGoOutcome.Left.class, left -> assertThat(left.what()).contains("own: its release is still"));
-        guard.letGo(1);
-        next(news.letGoDone);
+                        ReleaseOutcome.Left.class,
+                        left -> assertThat(left.what()).contains("own: its release is still"));
+        guard.releaseAll(1);
+        next(news.releaseDone);
         assertThat(directory.resolve("vip")).hasContent("vip");
         Files.createFile(gate);
-        await().until(() -> next(news.letGoDone).outcome() instanceof LetGoOutcome.Done);
+        await().until(() -> next(news.releaseDone).outcome() instanceof ReleaseOutcome.Done);
         assertThat(ran).hasContent("begun\nended");
         assertThat(next(news.notices).what())
                 .startsWith("the release of own took ")
@@ -206,17 +207,17 @@ class GuardTest {
         awaitLog("release: the node process ended or closed the pipe; LEFT: own: its release is still running");
         Guard later = Guard.start(settings(LossAction.KILL, 100), news);
         started = Optional.of(later);
-        later.letGo(1);
+        later.releaseAll(1);
         assertThat(news.ready).isEmpty();
         Files.createFile(gate);
         next(news.ready);
         await().until(() -> !earlier.process().isAlive());
         assertThat(next(news.notices).what()).startsWith("the release of own took ");
-        LetGoReport answer = next(news.letGoDone);
+        ReleaseReport answer = next(news.releaseDone);
         while (answer.number() == 0) { // by itself, the earlier one
-            answer = next(news.letGoDone);
+            answer = next(news.releaseDone);
         }
-        assertThat(answer.outcome()).isEqualTo(new LetGoOutcome.Done());
+        assertThat(answer.outcome()).isEqualTo(new ReleaseOutcome.Done());
     }
 
     @Test
@@ -255,11 +256,11 @@ class GuardTest {
         files.write("vip", steps("touch", ran.toString()));
         for (String damaged : List.of("[[\"ip\"", "[[]]", "[null]", "null", "[[null]]", "{}")) {
             Files.writeString(directory.resolve("release/fs.json"), damaged);
-            guard.letGo(1);
-            assertThat(next(news.letGoDone).outcome())
+            guard.releaseAll(1);
+            assertThat(next(news.releaseDone).outcome())
                     .as(damaged)
                     .isInstanceOfSatisfying(
-                            LetGoOutcome.Left.class,
+                            ReleaseOutcome.Left.class,
                             left -> assertThat(left.what()).contains("fs: ", "fs.json"));
         }
         assertThat(ran).exists();
@@ -271,7 +272,7 @@ class GuardTest {
     void theRebootActionWritesToSysrqWhenTheLeaseRanOut() throws Exception {
         Guard guard = start(LossAction.REBOOT);
         guard.extendLease(Boottime.nanos() + 1_000_000);
-        letGoReport(guard);
+        releaseReport(guard);
         await().until(() -> Files.readString(directory.resolve("sysrq")).equals("b"));
     }
 
@@ -286,7 +287,8 @@ class GuardTest {
         var files = new ReleaseFiles(directory.resolve("release"));
         files.write(tag, steps("sh", "-c", "echo web >> " + ran));
         files.write("pg", steps("sh", "-c", "echo pg >> " + ran));
-        await().until(() -> MarkedProcesses.find(new Mark("ARK_TAG", tag)).contains(web.pid()));
+        await().until(() ->
+                MarkedProcesses.find(new ProcessMarker("ARK_TAG", tag)).contains(web.pid()));
         guard.removeTag(tag);
         assertThat(next(news.removed)).isEqualTo(tag + " Done[]");
         web.waitFor();
@@ -305,7 +307,7 @@ class GuardTest {
         guard.quit();
         guard.process().onExit().get();
         assertThat(news.died).isEmpty();
-        assertThat(news.letGoDone).isEmpty();
+        assertThat(news.releaseDone).isEmpty();
     }
 
     @Test
@@ -326,8 +328,8 @@ class GuardTest {
     void itIgnoresTheSignalsThatAStoppingMachineSendsToAll() throws Exception {
         Guard guard = start(LossAction.KILL);
         Signals.process(guard.process().pid(), Signals.Signal.TERM);
-        guard.letGo(1);
-        next(news.letGoDone);
+        guard.releaseAll(1);
+        next(news.releaseDone);
         assertThat(guard.process().isAlive()).isTrue();
     }
 
@@ -386,14 +388,14 @@ class GuardTest {
     }
 
     /** A lease of a millisecond may have expired when the guard reads it; then it is sent again. */
-    private LetGoReport letGoReport(Guard guard) throws InterruptedException {
+    private ReleaseReport releaseReport(Guard guard) throws InterruptedException {
         await().until(() -> {
-            if (news.letGoDone.isEmpty()) {
+            if (news.releaseDone.isEmpty()) {
                 guard.extendLease(Boottime.nanos() + 50_000_000);
             }
-            return !news.letGoDone.isEmpty();
+            return !news.releaseDone.isEmpty();
         });
-        return next(news.letGoDone);
+        return next(news.releaseDone);
     }
 
     private Process held(String shell) throws IOException {

@@ -31,7 +31,7 @@ final class NodeProbe {
                 System.out.println(guard.process().pid());
                 told = true;
             }
-            LetGoReport report = news.letGoDone.poll();
+            ReleaseReport report = news.releaseDone.poll();
             if (report != null) {
                 System.out.println(report.cause());
             }

@@ -6,8 +6,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** Records a guard's answers by kind. */
 final class RecordingListener implements GuardListener {
     final BlockingQueue<String> ready = new LinkedBlockingQueue<>();
-    final BlockingQueue<LetGoReport.Cause> lettingGo = new LinkedBlockingQueue<>();
-    final BlockingQueue<LetGoReport> letGoDone = new LinkedBlockingQueue<>();
+    final BlockingQueue<ReleaseReport.Cause> lettingGo = new LinkedBlockingQueue<>();
+    final BlockingQueue<ReleaseReport> releaseDone = new LinkedBlockingQueue<>();
     final BlockingQueue<String> leftRunning = new LinkedBlockingQueue<>();
     final BlockingQueue<String> removed = new LinkedBlockingQueue<>();
     final BlockingQueue<String> stillHeld = new LinkedBlockingQueue<>();
@@ -21,13 +21,13 @@ final class RecordingListener implements GuardListener {
     }
 
     @Override
-    public void onLettingGo(LetGoReport.Cause cause) {
+    public void onLettingGo(ReleaseReport.Cause cause) {
         lettingGo.add(cause);
     }
 
     @Override
-    public void onLetGoDone(LetGoReport report) {
-        letGoDone.add(report);
+    public void onReleaseDone(ReleaseReport report) {
+        releaseDone.add(report);
     }
 
     @Override
@@ -36,7 +36,7 @@ final class RecordingListener implements GuardListener {
     }
 
     @Override
-    public void onRemoved(String tag, LetGoOutcome outcome) {
+    public void onRemoved(String tag, ReleaseOutcome outcome) {
         removed.add(tag + " " + outcome);
     }
 

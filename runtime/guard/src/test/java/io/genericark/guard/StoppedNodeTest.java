@@ -2,8 +2,8 @@ package io.genericark.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,7 +24,7 @@ class StoppedNodeTest {
     @TempDir
     Path directory;
 
-    private final Mark mark = new Order.Marker(UUID.randomUUID().toString()).mark();
+    private final ProcessMarker mark = new Order.Marker(UUID.randomUUID().toString()).mark();
     private Process node = neverStarted();
     private Process held = neverStarted();
     private ProcessHandle guard = ProcessHandle.current();

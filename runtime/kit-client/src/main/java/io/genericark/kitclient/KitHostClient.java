@@ -8,9 +8,9 @@ import io.genericark.kitclient.protocol.ToHost;
 import io.genericark.kitclient.protocol.Wire;
 import io.genericark.process.ControlGroups;
 import io.genericark.process.JavaOptions;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.NodePriority;
+import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseCommand;
 import io.genericark.text.BoundedLines;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class KitHostClient implements KitHost {
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
 
     private final String hostId = UUID.randomUUID().toString();
-    private final List<Mark> groups;
+    private final List<ProcessMarker> groups;
     private final Process process;
     private final KitHostListener listener;
     private final BlockingQueue<ToHost> queue = new ArrayBlockingQueue<>(QUEUE);
@@ -55,7 +55,7 @@ public final class KitHostClient implements KitHost {
     private boolean dead; // under saying
 
     private KitHostClient(KitHostLaunch launch, KitHostListener listener) throws IOException {
-        this.groups = List.of(launch.guard(), new Mark("ARK_HOST", hostId));
+        this.groups = List.of(launch.guard(), new ProcessMarker("ARK_HOST", hostId));
         List<String> command = launch.command(hostId);
         ProcessBuilder builder = new ProcessBuilder(ControlGroups.make(groups)
                 .map(group -> ControlGroups.entering(group, command))
@@ -227,7 +227,7 @@ public final class KitHostClient implements KitHost {
         return doing.toString();
     }
 
-    private void end(Mark mark) {
+    private void end(ProcessMarker mark) {
         MarkedProcesses.killAll(Set.of(groups.getFirst(), mark), END_ACTIONS_WITHIN);
     }
 

@@ -3,7 +3,7 @@ package io.genericark.kitclient;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.process.ClassArchives;
 import io.genericark.process.ClassPath;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
  * @param settings the settings that it gets
  * @param guard the mark ({@code ARK_GUARD=...}) that the process and everything that it starts carries
  */
-public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath, HostSettings settings, Mark guard) {
+public record KitHostLaunch(
+        Path java, List<String> jvmOptions, String classPath, HostSettings settings, ProcessMarker guard) {
 
     /** The main class of the process, which is in a module that this one does not see. */
     public static final String MAIN = "io.genericark.kithost.KitHostMain";
@@ -49,7 +50,7 @@ public record KitHostLaunch(Path java, List<String> jvmOptions, String classPath
     }
 
     /** A launch with the JVM, class path and options of this process. */
-    public static KitHostLaunch ofThisJvm(HostSettings settings, Mark guard) {
+    public static KitHostLaunch ofThisJvm(HostSettings settings, ProcessMarker guard) {
         return new KitHostLaunch(
                 Path.of(property("java.home"), "bin", "java"), options(), jarsFirst(), settings, guard);
     }

@@ -8,8 +8,8 @@ import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class TrialHost implements AutoCloseable {
      * @param guard the mark that it and everything that it starts carries
      * @param python the interpreter for Python files
      */
-    public record Place(Path scripts, Path plugins, Path secrets, Path directory, Mark guard, Python python) {
+    public record Place(Path scripts, Path plugins, Path secrets, Path directory, ProcessMarker guard, Python python) {
 
         /** A place with a unique mark. */
         public static Place of(Path scripts, Path plugins, Path secrets, Path directory) {
@@ -62,7 +62,7 @@ public final class TrialHost implements AutoCloseable {
 
         /** The same with another interpreter for Python files. */
         public static Place of(Path scripts, Path plugins, Path secrets, Path directory, Python python) {
-            Mark guard = new Mark("ARK_GUARD", "trial-" + UUID.randomUUID());
+            ProcessMarker guard = new ProcessMarker("ARK_GUARD", "trial-" + UUID.randomUUID());
             return new Place(scripts, plugins, secrets, directory, guard, python);
         }
 
@@ -72,7 +72,7 @@ public final class TrialHost implements AutoCloseable {
         }
 
         /** The directory of release steps. */
-        public Path letGo() {
+        public Path releaseDir() {
             return directory.resolve("letgo");
         }
 
@@ -101,7 +101,7 @@ public final class TrialHost implements AutoCloseable {
                                 place.scripts(),
                                 PluginDirectories.only(place.plugins()),
                                 place.work(),
-                                place.letGo(),
+                                place.releaseDir(),
                                 place.secrets(),
                                 place.directory().resolve("state"),
                                 AdapterSettings.usual(

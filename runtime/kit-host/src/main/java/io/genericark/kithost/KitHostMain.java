@@ -12,7 +12,7 @@ import io.genericark.kithost.host.Catalogue;
 import io.genericark.kithost.host.Host;
 import io.genericark.process.ControlGroups;
 import io.genericark.process.JavaOptions;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseCommand;
 import io.genericark.release.ReleaseLock;
 import java.io.BufferedReader;
@@ -60,9 +60,9 @@ public final class KitHostMain {
         }
         HostSettings settings = HostSettings.ofArgument(args[0]);
         PrivateDirectory.makePassable(settings.work());
-        PrivateDirectory.make(settings.letGo());
+        PrivateDirectory.make(settings.releaseDir());
         Children children = new Children(settings.work().resolve("output"), MarkedContext.hostMark(args[1]));
-        Optional<Mark> node = MarkedContext.nodeMark();
+        Optional<ProcessMarker> node = MarkedContext.nodeMark();
         if (node.isPresent()) {
             children.limitOutput(node.get());
         }
@@ -83,7 +83,7 @@ public final class KitHostMain {
         HostExit end = listen(fromNode, host);
         children.killAll();
         if (end == HostExit.PIPE_CLOSED) {
-            host.whenOrphaned().ifPresent(command -> releaseWithoutGuard(settings.letGo(), command));
+            host.whenOrphaned().ifPresent(command -> releaseWithoutGuard(settings.releaseDir(), command));
         }
         halt(end);
     }

@@ -51,7 +51,7 @@ class EarlierKitTest {
             assertThat(run(host, KitAction.PLAN).plan().orElseThrow().remarks()).containsExactly("a remark");
             assertThat(run(host, KitAction.PREFLIGHT).findings()).hasSize(1);
             assertThat(run(host, KitAction.TRACE).traces()).hasSize(1);
-            assertThat(host.letGo().read()).containsKey("e");
+            assertThat(host.release().read()).containsKey("e");
             assertThat(run(host, KitAction.REMOVE).outcome()).isEqualTo(Outcome.OK);
             assertThat(run(host, KitAction.QUICK_CHECK).reason()).isEqualTo("no file");
             assertThat(run(host, KitAction.RECOVER).outcome()).isEqualTo(Outcome.OK);

@@ -249,13 +249,13 @@ class ExecutableKitTest {
         FromHost.Finished now = host.run("trace", RESTORE, "gated", Map.of(), 5, 30_000);
         assertThat(now.outcome()).isEqualTo(Outcome.OK);
         assertThat(ran).exists();
-        assertThat(host.releaseSteps("gated")).singleElement().satisfies(letGo -> {
-            assertThat(letGo.getFirst()).endsWith("/scripts/trace/letgo");
-            assertThat(letGo.subList(1, 5)).containsExactly("-t", "gated", "-i", "gated");
+        assertThat(host.releaseSteps("gated")).singleElement().satisfies(releaseSteps -> {
+            assertThat(releaseSteps.getFirst()).endsWith("/scripts/trace/letgo");
+            assertThat(releaseSteps.subList(1, 5)).containsExactly("-t", "gated", "-i", "gated");
         });
         assertThat(host.run("trace", REMOVE, "gated", Map.of(), 5, 30_000).outcome())
                 .isEqualTo(Outcome.OK);
-        assertThat(host.letGo().read()).doesNotContainKey("gated");
+        assertThat(host.release().read()).doesNotContainKey("gated");
     }
 
     @Test

@@ -14,8 +14,8 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     static final Duration LONGEST_CALL = Duration.ofMillis(1_234);
     private static final long PATIENCE_SECONDS = 180;
 
-    final Mark guard = new Mark("ARK_GUARD", UUID.randomUUID().toString());
+    final ProcessMarker guard = new ProcessMarker("ARK_GUARD", UUID.randomUUID().toString());
     final List<FromHost.LogLine> log = new CopyOnWriteArrayList<>();
     final List<Long> order = new CopyOnWriteArrayList<>();
     final CompletableFuture<String> death = new CompletableFuture<>();
@@ -79,10 +79,10 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     }
 
     List<List<String>> releaseSteps(String tag) throws IOException {
-        return Objects.requireNonNull(letGo().read().get(tag), tag).commands();
+        return Objects.requireNonNull(release().read().get(tag), tag).commands();
     }
 
-    ReleaseFiles letGo() {
+    ReleaseFiles release() {
         return new ReleaseFiles(directory.resolve("letgo"));
     }
 
@@ -142,7 +142,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
 
     /** Processes that some action of a resource started. */
     List<Long> processesOf(String tag) {
-        List<Long> found = new ArrayList<>(MarkedProcesses.find(new Mark("ARK_TAG", tag)));
+        List<Long> found = new ArrayList<>(MarkedProcesses.find(new ProcessMarker("ARK_TAG", tag)));
         found.retainAll(MarkedProcesses.find(guard)); // another build on this machine may use the same tag
         return found;
     }

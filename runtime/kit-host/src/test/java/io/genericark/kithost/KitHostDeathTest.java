@@ -12,9 +12,9 @@ import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.ToHost;
 import io.genericark.kitclient.protocol.Wire;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.NewThreads;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -100,7 +100,7 @@ class KitHostDeathTest {
 
     @Test
     void withItsNodeItEndsItselfAndItsActions() throws Exception {
-        Mark guard = new Mark("ARK_GUARD", UUID.randomUUID().toString());
+        ProcessMarker guard = new ProcessMarker("ARK_GUARD", UUID.randomUUID().toString());
         KitHostLaunch launch = KitHostLaunch.ofThisJvm(
                 HostUnderTest.settings(directory, directory.resolve("scripts"), Python.AUTO), guard);
         ProcessBuilder builder = new ProcessBuilder(launch.command("test"))

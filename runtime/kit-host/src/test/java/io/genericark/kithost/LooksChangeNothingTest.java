@@ -30,12 +30,13 @@ class LooksChangeNothingTest {
         new ScriptFiles(directory).file("eager.js", KIT);
         try (var host = new HostUnderTest(directory)) {
             assertThat(host.run("eager", KitAction.RESTORE, "web").outcome()).isEqualTo(Outcome.OK);
-            for (var look : List.of(KitAction.QUICK_CHECK, KitAction.DEEP_CHECK, KitAction.PLAN, KitAction.PREFLIGHT)) {
-                var finished = host.run("eager", look, "web", Map.of(), 0, 90_000);
+            for (var check :
+                    List.of(KitAction.QUICK_CHECK, KitAction.DEEP_CHECK, KitAction.PLAN, KitAction.PREFLIGHT)) {
+                var finished = host.run("eager", check, "web", Map.of(), 0, 90_000);
                 assertThat(finished.reason())
-                        .as("%s", look)
+                        .as("%s", check)
                         .contains("must not change anything: this action is read-only");
-                assertThat(host.letGo().read().get("web"))
+                assertThat(host.release().read().get("web"))
                         .satisfies(steps -> assertThat(steps.commands()).containsExactly(List.of("/bin/true")));
             }
             assertThat(host.run("eager", KitAction.QUICK_CHECK, "web").outcome())

@@ -80,7 +80,7 @@ public sealed interface Datagram {
      * @param build what the sender runs
      * @param news what parts of the sender tell the same parts of its peers; empty for peers that do not report their version
      */
-    record Greeting(
+    record Hello(
             String from,
             long incarnation,
             long number,
@@ -96,7 +96,7 @@ public sealed interface Datagram {
         public static final UUID NONE = new UUID(0, 0);
 
         /** A greeting without news. */
-        public Greeting(
+        public Hello(
                 String from,
                 long incarnation,
                 long number,
@@ -110,8 +110,8 @@ public sealed interface Datagram {
             this(from, incarnation, number, nonce, standing, formation, welcome, welcomed, knownIncarnation, build, "");
         }
 
-        Greeting with(String otherNews) {
-            return new Greeting(
+        Hello with(String otherNews) {
+            return new Hello(
                     from,
                     incarnation,
                     number,

@@ -1,14 +1,14 @@
 package io.genericark.heartbeat;
 
 import io.genericark.heartbeat.Datagram.Ack;
-import io.genericark.heartbeat.Datagram.Greeting;
 import io.genericark.heartbeat.Datagram.Hearing;
 import io.genericark.heartbeat.Datagram.Heartbeat;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.LastWill;
 import io.genericark.heartbeat.Datagram.Nack;
 import io.genericark.heartbeat.Datagram.NackReason;
-import io.genericark.heartbeat.Decoded.Accepted;
-import io.genericark.heartbeat.Decoded.Dropped;
+import io.genericark.heartbeat.DecodeResult.Accepted;
+import io.genericark.heartbeat.DecodeResult.Dropped;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import java.nio.ByteBuffer;
@@ -96,7 +96,7 @@ final class DatagramCodec {
                 out.putLong(n.toIncarnation())
                         .putLong(n.round())
                         .put(n.reason() == NackReason.INCARNATION_OVER ? OVER : NO_PROMISE);
-            case Greeting g -> GreetingFields.put(out, g);
+            case Hello g -> HelloFields.put(out, g);
             case LastWill w -> out.putLong(w.incarnation());
         }
         mac.update(out.array(), 0, out.position());
@@ -104,7 +104,7 @@ final class DatagramCodec {
     }
 
     /** Reads {@code in} from its position to its limit. Never throws: what is not genuine is dropped with a cause. */
-    Decoded decode(ByteBuffer in) {
+    DecodeResult decode(ByteBuffer in) {
         if (in.remaining() < MIN_BYTES || in.remaining() > MAX_BYTES) {
             return new Dropped(DropCause.WRONG_SIZE);
         }
@@ -134,7 +134,7 @@ final class DatagramCodec {
      * Reads enough to name a node that runs an older version. Its heartbeat does not name its receiver's incarnation,
      * so it is not acknowledged.
      */
-    private Decoded older(byte type, ByteBuffer body) {
+    private DecodeResult older(byte type, ByteBuffer body) {
         String from = name(body);
         String to = name(body);
         if (from == null || !self.equals(to) || type != HEARTBEAT || body.remaining() != OLDER_HEARTBEAT_BYTES) {
@@ -146,7 +146,7 @@ final class DatagramCodec {
         return new Accepted(new Heartbeat(from, incarnation, round, Hearing.HEARS_YOU_NOT, body.getLong()));
     }
 
-    private Decoded fields(byte type, ByteBuffer body, boolean sameKeys) {
+    private DecodeResult fields(byte type, ByteBuffer body, boolean sameKeys) {
         String from = name(body);
         String to = name(body);
         if (from == null || to == null) {
@@ -168,12 +168,12 @@ final class DatagramCodec {
             return new Accepted(new LastWill(from, body.getLong()));
         }
         if (type == GREETING && body.remaining() >= GREETING_BYTES) {
-            return GreetingFields.read(from, body);
+            return HelloFields.read(from, body);
         }
         return new Dropped(DropCause.MALFORMED);
     }
 
-    private static Decoded nack(String from, ByteBuffer body) {
+    private static DecodeResult nack(String from, ByteBuffer body) {
         long toIncarnation = body.getLong();
         long round = body.getLong();
         byte reason = body.get();
@@ -184,7 +184,7 @@ final class DatagramCodec {
                 from, toIncarnation, round, reason == OVER ? NackReason.INCARNATION_OVER : NackReason.NO_PROMISE));
     }
 
-    private Decoded heartbeat(String from, ByteBuffer body, boolean sameKeys) {
+    private DecodeResult heartbeat(String from, ByteBuffer body, boolean sameKeys) {
         long incarnation = body.getLong();
         long toIncarnation = body.getLong();
         long round = body.getLong();
@@ -225,7 +225,7 @@ final class DatagramCodec {
             case Heartbeat heartbeat -> HEARTBEAT;
             case Ack ack -> ACK;
             case Nack nack -> NACK;
-            case Greeting greeting -> GREETING;
+            case Hello hello -> GREETING;
             case LastWill will -> LAST_WILL;
         };
     }

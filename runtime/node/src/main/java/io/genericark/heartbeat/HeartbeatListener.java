@@ -14,7 +14,7 @@ public interface HeartbeatListener {
     /**
      * Whether to answer a node that is not among the peers. Then it is heard like a peer, and reached at the address that it greets from.
      */
-    default boolean answers(Datagram.Greeting stranger) {
+    default boolean answers(Datagram.Hello stranger) {
         return false;
     }
 }

@@ -1,8 +1,8 @@
 package io.genericark.heartbeat;
 
 import io.genericark.heartbeat.Datagram.Ack;
-import io.genericark.heartbeat.Datagram.Greeting;
 import io.genericark.heartbeat.Datagram.Heartbeat;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.LastWill;
 import io.genericark.heartbeat.Datagram.Nack;
 import io.genericark.keys.ClusterKeys;
@@ -32,7 +32,7 @@ public final class HeartbeatPaths implements AutoCloseable {
     private final HeartbeatListener listener;
     private final List<OnePath> paths = new ArrayList<>();
     private final Map<String, RoundWindow> windows = new HashMap<>();
-    private final GreetingNews news = new GreetingNews();
+    private final HelloNews news = new HelloNews();
 
     private HeartbeatPaths(Self self, HeartbeatListener listener) {
         this.sendCodec = codec(self);
@@ -49,9 +49,10 @@ public final class HeartbeatPaths implements AutoCloseable {
             Self self, List<CommunicationPath> paths, LongSupplier boottimeNanos, HeartbeatListener listener)
             throws IOException {
         HeartbeatPaths all = new HeartbeatPaths(self, listener);
-        RareLog rareLog = new RareLog(LOG, boottimeNanos);
+        RateLimitedLog rateLimitedLog = new RateLimitedLog(LOG, boottimeNanos);
         for (CommunicationPath path : paths) {
-            all.paths.add(new OnePath(all.paths.size(), path, all.codec(self), boottimeNanos, rareLog, all.receiver()));
+            all.paths.add(new OnePath(
+                    all.paths.size(), path, all.codec(self), boottimeNanos, rateLimitedLog, all.receiver()));
         }
         all.bindAny(paths);
         all.paths.forEach(OnePath::start);
@@ -91,8 +92,7 @@ public final class HeartbeatPaths implements AutoCloseable {
         if (datagram instanceof Heartbeat heartbeat) {
             incarnations.speakAs(heartbeat.incarnation());
         }
-        ByteBuffer bytes =
-                sendCodec.encode(peer, datagram instanceof Greeting greeting ? news.addedTo(greeting) : datagram);
+        ByteBuffer bytes = sendCodec.encode(peer, datagram instanceof Hello hello ? news.addedTo(hello) : datagram);
         for (OnePath path : paths) {
             path.send(peer, datagram, bytes.duplicate());
         }
@@ -120,7 +120,7 @@ public final class HeartbeatPaths implements AutoCloseable {
             }
 
             @Override
-            public boolean answers(Greeting stranger) {
+            public boolean answers(Hello stranger) {
                 return listener.answers(stranger);
             }
         };
@@ -130,8 +130,8 @@ public final class HeartbeatPaths implements AutoCloseable {
         boolean wanted = switch (datagram) {
             case Heartbeat heartbeat -> isFirstOverAnyPath(heartbeat);
             case Ack _, Nack _, LastWill _ -> true;
-            case Greeting greeting -> {
-                news.hear(greeting);
+            case Hello hello -> {
+                news.hear(hello);
                 yield true;
             }
         };

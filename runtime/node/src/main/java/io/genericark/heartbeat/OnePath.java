@@ -1,7 +1,7 @@
 package io.genericark.heartbeat;
 
-import io.genericark.heartbeat.Datagram.Greeting;
 import io.genericark.heartbeat.Datagram.Heartbeat;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.PathStatistics.PeerOnPath;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,14 +25,14 @@ final class OnePath implements AutoCloseable {
         void received(Datagram datagram, long nowNanos);
 
         /** Whether a node that is not among the peers is heard and answered. */
-        boolean answers(Greeting stranger);
+        boolean answers(Hello stranger);
     }
 
     private final int number;
     private final CommunicationPath path;
     private final DatagramCodec codec;
     private final LongSupplier clockNanos;
-    private final RareLog rareLog;
+    private final RateLimitedLog rateLimitedLog;
     private final Receiver receiver;
     private final Map<String, PeerMeter> meters = new ConcurrentHashMap<>();
     private volatile Map<String, InetSocketAddress> peers;
@@ -50,13 +50,13 @@ final class OnePath implements AutoCloseable {
             CommunicationPath path,
             DatagramCodec codec,
             LongSupplier clockNanos,
-            RareLog rareLog,
+            RateLimitedLog rateLimitedLog,
             Receiver receiver) {
         this.number = number;
         this.path = path;
         this.codec = codec;
         this.clockNanos = clockNanos;
-        this.rareLog = rareLog;
+        this.rateLimitedLog = rateLimitedLog;
         this.receiver = receiver;
         peers = path.peers();
         peers(path.peers());
@@ -111,7 +111,7 @@ final class OnePath implements AutoCloseable {
 
     private void failed(String peer, String why) {
         sendFailures.incrementAndGet();
-        rareLog.warn(
+        rateLimitedLog.warn(
                 "send " + number + " " + peer,
                 () -> "Communication path " + number + " could not send to " + peer + ": " + why
                         + ". Heartbeats continue on the other paths; check this path's interface and route.");
@@ -139,7 +139,7 @@ final class OnePath implements AutoCloseable {
             broken.close();
         }
         if (closed.getCount() > 0) {
-            rareLog.warn(
+            rateLimitedLog.warn(
                     "socket " + number,
                     () -> "Communication path " + number + " on " + path.local() + " does not receive: " + e
                             + ". It is reopened every second; check that the address is up.");
@@ -171,20 +171,20 @@ final class OnePath implements AutoCloseable {
 
     private void take(ByteBuffer buffer, InetSocketAddress sender, long nowNanos) {
         switch (codec.decode(buffer)) {
-            case Decoded.Dropped(DropCause cause) -> drop(cause);
-            case Decoded.Accepted(Datagram datagram, boolean sameKeys) -> {
-                if (datagram instanceof Greeting greeting && !peers.containsKey(greeting.from())) {
-                    meet(greeting, sender);
+            case DecodeResult.Dropped(DropCause cause) -> drop(cause);
+            case DecodeResult.Accepted(Datagram datagram, boolean sameKeys) -> {
+                if (datagram instanceof Hello hello && !peers.containsKey(hello.from())) {
+                    meet(hello, sender);
                 }
                 accept(datagram, sameKeys, nowNanos);
             }
         }
     }
 
-    private void meet(Greeting greeting, InetSocketAddress sender) {
-        if (receiver.answers(greeting)) {
-            strangers.put(greeting.from(), sender);
-            meters.computeIfAbsent(greeting.from(), name -> new PeerMeter());
+    private void meet(Hello hello, InetSocketAddress sender) {
+        if (receiver.answers(hello)) {
+            strangers.put(hello.from(), sender);
+            meters.computeIfAbsent(hello.from(), name -> new PeerMeter());
         }
     }
 
@@ -201,7 +201,7 @@ final class OnePath implements AutoCloseable {
 
     private void drop(DropCause cause) {
         dropped.merge(cause, 1L, Long::sum);
-        rareLog.warn(
+        rateLimitedLog.warn(
                 "drop " + number + " " + cause,
                 () -> "Communication path " + number + " dropped a datagram: " + cause.why() + ".");
     }

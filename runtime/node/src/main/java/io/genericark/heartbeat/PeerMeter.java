@@ -1,8 +1,8 @@
 package io.genericark.heartbeat;
 
 import io.genericark.heartbeat.Datagram.Ack;
-import io.genericark.heartbeat.Datagram.Greeting;
 import io.genericark.heartbeat.Datagram.Heartbeat;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.LastWill;
 import io.genericark.heartbeat.Datagram.Nack;
 import io.genericark.heartbeat.PathStatistics.PeerOnPath;
@@ -37,7 +37,7 @@ final class PeerMeter {
             case Heartbeat heartbeat -> hearHeartbeat(heartbeat, withSameKeys, nowNanos);
             case Ack ack -> hearAnswer(ack.round(), nowNanos);
             case Nack nack -> hearAnswer(nack.round(), nowNanos);
-            case Greeting _, LastWill _ -> true;
+            case Hello _, LastWill _ -> true;
         };
     }
 

@@ -20,6 +20,6 @@ public interface PeerNews {
     /** The newest news of each peer that holds the same log. */
     SortedMap<String, News> ofPeers();
 
-    /** The log that this node holds, as its greetings say; {@link Datagram.Greeting#NONE} before the first one. */
+    /** The log that this node holds, as its greetings say; {@link Datagram.Hello#NONE} before the first one. */
     UUID log();
 }

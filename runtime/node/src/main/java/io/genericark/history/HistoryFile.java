@@ -41,8 +41,8 @@ record HistoryFile(Path path) {
     }
 
     /** Its last entries. */
-    Written written() throws IOException {
-        var written = Written.NOTHING;
+    LastEntries written() throws IOException {
+        var written = LastEntries.NOTHING;
         try (var lines = open()) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 var index = HistoryJson.index(line);

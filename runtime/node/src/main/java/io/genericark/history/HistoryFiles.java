@@ -81,7 +81,7 @@ public final class HistoryFiles implements HistoryStore {
     }
 
     @Override
-    public Written written(UUID log) {
+    public LastEntries written(UUID log) {
         try {
             for (var path : files().reversed()) {
                 var file = new HistoryFile(path);
@@ -97,7 +97,7 @@ public final class HistoryFiles implements HistoryStore {
         } catch (IOException e) {
             LOG.warn("cannot read the history in {}: {}", directory, e.toString());
         }
-        return Written.NOTHING;
+        return LastEntries.NOTHING;
     }
 
     @Override

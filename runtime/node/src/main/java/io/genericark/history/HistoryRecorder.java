@@ -49,7 +49,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final List<HistoryEntry> waiting = new ArrayList<>();
     private @Nullable UUID log;
     private @Nullable OpenOperations open;
-    private Written written = Written.NOTHING;
+    private LastEntries written = LastEntries.NOTHING;
 
     /** Those that the checkpoint calls open although they are in the files: a crash came between the two. */
     private Set<OperationId> overSince = Set.of();
@@ -131,7 +131,7 @@ public final class HistoryRecorder implements AutoCloseable {
             return;
         }
         if (entry.index() == written.index() && written.count() > 0) {
-            written = new Written(written.index(), written.count() - 1);
+            written = new LastEntries(written.index(), written.count() - 1);
             return;
         }
         if (waiting.size() < MOST_WAITING && notTaken == null) {

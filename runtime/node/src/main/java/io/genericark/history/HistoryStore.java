@@ -14,7 +14,7 @@ interface HistoryStore {
     Optional<Checkpoint> checkpoint();
 
     /** The last entries of this log. */
-    Written written(UUID log);
+    LastEntries written(UUID log);
 
     /** Adds entries, all or none. */
     void append(UUID log, List<HistoryEntry> entries) throws IOException;

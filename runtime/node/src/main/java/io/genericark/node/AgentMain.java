@@ -5,7 +5,7 @@ import io.genericark.config.ConfigRefusedException;
 import io.genericark.core.state.NodeRole;
 import io.genericark.node.common.NodeExit;
 import io.genericark.node.common.NodeLog;
-import io.genericark.node.common.RoundTimer;
+import io.genericark.node.common.PeriodicTask;
 import io.genericark.process.Boottime;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.NodePriority;
@@ -91,7 +91,7 @@ public final class AgentMain implements Callable<Integer> {
                     () -> running.get().snapshot(),
                     () -> running.get().rebootTurn().waitsFor(),
                     Boottime::nanos);
-            var _ = new RoundTimer("service manager", notices::round, ServiceNotices.INTERVAL);
+            var _ = new PeriodicTask("service manager", notices::tick, ServiceNotices.INTERVAL);
         }
         if (settings.members().get(settings.self()) != NodeRole.WITNESS) { // which has no guard
             if (!ResidentMemory.lock()) {

@@ -34,16 +34,16 @@ import io.genericark.node.admin.NodeHistory;
 import io.genericark.node.admin.NodeLogs;
 import io.genericark.node.admin.OwnAnswers;
 import io.genericark.node.admin.PeerRequests;
-import io.genericark.node.checks.DataRounds;
-import io.genericark.node.checks.FencingRounds;
+import io.genericark.node.checks.DataMonitor;
+import io.genericark.node.checks.FencingMonitor;
 import io.genericark.node.checks.KitRehearsals;
 import io.genericark.node.checks.NodeData;
 import io.genericark.node.checks.NodeFencing;
 import io.genericark.node.checks.NodePreflights;
 import io.genericark.node.checks.NodeStandbys;
-import io.genericark.node.checks.PreflightRounds;
-import io.genericark.node.checks.RehearsalRounds;
-import io.genericark.node.checks.StandbyRounds;
+import io.genericark.node.checks.PreflightMonitor;
+import io.genericark.node.checks.RehearsalScheduler;
+import io.genericark.node.checks.StandbyMonitor;
 import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.EarlyEvents;
 import io.genericark.node.common.MachineClocks;
@@ -51,19 +51,19 @@ import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeExit;
 import io.genericark.node.common.NodeProblems;
 import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.PeriodicTask;
 import io.genericark.node.common.Ports;
 import io.genericark.node.common.ReplicatedState;
-import io.genericark.node.common.RoundTimer;
 import io.genericark.node.common.TimingInForce;
 import io.genericark.node.common.WatchdogTimeout;
 import io.genericark.node.execution.ChildProcessSettings;
-import io.genericark.node.execution.GuardAndKitHost;
 import io.genericark.node.execution.GuardNotices;
+import io.genericark.node.execution.GuardedExecutor;
 import io.genericark.node.execution.KitHosts;
 import io.genericark.node.execution.KitReporter;
-import io.genericark.node.execution.NodeHands;
+import io.genericark.node.execution.NodeExecutor;
 import io.genericark.node.execution.ReleaseDirectory;
-import io.genericark.node.execution.WitnessHands;
+import io.genericark.node.execution.WitnessExecutor;
 import io.genericark.node.kits.KitFileProblems;
 import io.genericark.node.kits.PluginChanges;
 import io.genericark.node.kits.PushedKits;
@@ -73,7 +73,7 @@ import io.genericark.node.kits.TakenPushes;
 import io.genericark.node.kits.UnnamedFiles;
 import io.genericark.node.loop.NodeLoop;
 import io.genericark.node.membership.ClusterBootstrap;
-import io.genericark.node.membership.ClusterKeyRounds;
+import io.genericark.node.membership.ClusterKeyMonitor;
 import io.genericark.node.membership.LeadershipTransfer;
 import io.genericark.node.membership.MemberCommands;
 import io.genericark.node.membership.MembersInForce;
@@ -93,10 +93,10 @@ import io.genericark.node.monitoring.RebootEscalation;
 import io.genericark.node.network.ConsensusRoutes;
 import io.genericark.node.network.HeartbeatProblems;
 import io.genericark.node.network.IncomingDatagrams;
+import io.genericark.node.network.LastWillUpdater;
 import io.genericark.node.network.RemoteHosts;
 import io.genericark.node.network.TcpProbe;
 import io.genericark.node.network.UdpPaths;
-import io.genericark.node.network.WillKeeper;
 import io.genericark.rehearsal.RehearsalFile;
 import io.genericark.store.voter.PeerId;
 import io.genericark.timing.DelayHistory;
@@ -139,7 +139,7 @@ public final class ArkNode implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final CompletableFuture<NodeExit> ended = new CompletableFuture<>();
     private final Ports.Clocks clocks = new MachineClocks();
-    private final ReplicatedState keeper = new ReplicatedState();
+    private final ReplicatedState replicatedState = new ReplicatedState();
     private final EarlyEvents events = new EarlyEvents();
     private final PeerVersions versions = new PeerVersions();
     private final DelayMeter meter = new DelayMeter();
@@ -157,14 +157,14 @@ public final class ArkNode implements AutoCloseable {
 
     /** The parts that tell how a running node is. */
     private record Parts(
-            NodeLoop loop, ConsensusLog log, HeartbeatPaths paths, NodeHands hands, NodeProblems problems) {}
+            NodeLoop loop, ConsensusLog log, HeartbeatPaths paths, NodeExecutor executor, NodeProblems problems) {}
 
     /** How a node is at one moment. */
     record Snapshot(ClusterState state, NodeReport report, NodeView view) {}
 
     private ArkNode(NodeSettings settings) throws IOException {
         this.settings = settings;
-        upgrade = new UpgradeProgress(settings.self(), keeper::state, versions);
+        upgrade = new UpgradeProgress(settings.self(), replicatedState::state, versions);
         directory = open(StateDirectory.open(settings.stateDir()));
         MachineFile.check(directory, MachineIdentity.read(Path.of("/")));
         incarnations = new OwnIncarnations(
@@ -172,9 +172,9 @@ public final class ArkNode implements AutoCloseable {
         takenPushes = new TakenPushes(directory);
         log = new ConsensusLog(settings.self().value(), clocks, upgrade::refusal);
         turn = new RebootTurn(settings.self(), log, this::snapshot, clocks::bootNanos);
-        removal = new OwnRemoval(settings.self(), keeper, log);
+        removal = new OwnRemoval(settings.self(), replicatedState, log);
         history = open(new HistoryRecorder(new HistoryFiles(directory.path().resolve("history"))));
-        keeper.onCommand(history::applied);
+        replicatedState.onCommand(history::applied);
     }
 
     /** Starts a node. On failure, everything opened so far is closed. */
@@ -194,62 +194,71 @@ public final class ArkNode implements AutoCloseable {
         var news = new KitReporter(events::post);
         ReleaseDirectory.prepare(settings);
         var notices = new GuardNotices(clocks::bootNanos);
-        var hands = open(hands(news, notices));
+        var executor = open(executor(news, notices));
         var scripts = new ScriptsDirectory(settings.scriptsDir(), settings.keyFile(), settings.secretsDir());
-        var pushed =
-                open(new PushedKits(settings.self(), scripts, takenPushes, news::taken, hands.kitHosts()::lookAtKits));
-        keeper.onState(state -> events.post(new NodeEvent.StateApplied(state)));
-        keeper.onState(state -> follow(hands, state));
-        keeper.onState(pushed::look);
-        keeper.onState(meter::follow);
+        var pushed = open(
+                new PushedKits(settings.self(), scripts, takenPushes, news::taken, executor.kitHosts()::rescanKits));
+        replicatedState.onState(state -> events.post(new NodeEvent.StateApplied(state)));
+        replicatedState.onState(state -> follow(executor, state));
+        replicatedState.onState(pushed::follow);
+        replicatedState.onState(meter::follow);
         var delays = open(new DelayHistory(directory, meter, clocks::wallMillis));
-        open(new RoundTimer("delays", delays::round, DelayHistory.INTERVAL));
-        var problems = new NodeProblems(settings.self(), keeper::state, log::propose);
+        open(new PeriodicTask("delays", delays::tick, DelayHistory.INTERVAL));
+        var problems = new NodeProblems(settings.self(), replicatedState::state, log::propose);
         var store = new NodeStore(settings, clocks::bootNanos, events::post);
-        var forming = open(forming(log, store, problems));
+        var bootstrap = open(bootstrap(log, store, problems));
         var older = new OlderPeers();
         var paths = open(HeartbeatPaths.open(
                 new HeartbeatPaths.Self(settings.self().value(), settings.cluster(), settings.keys()),
                 settings.paths(),
                 clocks::bootNanos,
                 new IncomingDatagrams(
-                        settings.self(), keeper, older, removal, versions, meter, forming::hear, events::post)));
+                        settings.self(),
+                        replicatedState,
+                        older,
+                        removal,
+                        versions,
+                        meter,
+                        bootstrap::hear,
+                        events::post)));
         open(log);
         open(store); // closed first: then the log waits for no answer of it
-        keeper.onState(state -> reach(state, paths, log));
-        keeper.onState(this::stopWhenRemoved);
-        keeper.onState(forming::follow);
-        open(new RoundTimer("consensus routes", () -> connect(paths, log), Duration.ofSeconds(1)));
-        var will = new WillKeeper(settings, keeper::state, incarnations::newest, paths, hands);
-        keeper.onState(_ -> will.update());
-        open(new RoundTimer("last will", will::update, WillKeeper.INTERVAL));
-        var leadership = new LeadershipTransfer(settings.self(), keeper::state, log);
-        open(new RoundTimer("leadership", leadership::round, LeadershipTransfer.INTERVAL));
-        forming.start(paths::send);
-        reach(keeper.state(), paths, log);
+        replicatedState.onState(state -> reach(state, paths, log));
+        replicatedState.onState(this::stopWhenRemoved);
+        replicatedState.onState(bootstrap::follow);
+        open(new PeriodicTask("consensus routes", () -> connect(paths, log), Duration.ofSeconds(1)));
+        var will = new LastWillUpdater(settings, replicatedState::state, incarnations::newest, paths, executor);
+        replicatedState.onState(_ -> will.update());
+        open(new PeriodicTask("last will", will::update, LastWillUpdater.INTERVAL));
+        var leadership = new LeadershipTransfer(settings.self(), replicatedState::state, log);
+        open(new PeriodicTask("leadership", leadership::tick, LeadershipTransfer.INTERVAL));
+        bootstrap.start(paths::send);
+        reach(replicatedState.state(), paths, log);
         var incarnation = incarnations.newest();
         problems.ask(notices::problems);
-        problems.ask(hands::problems);
+        problems.ask(executor::problems);
         problems.ask(log::problems);
         problems.ask(history::problems);
         history.start();
-        problems.ask(() -> UnnamedFiles.of(hands.kitHosts().kits()));
+        problems.ask(() -> UnnamedFiles.of(executor.kitHosts().kits()));
         problems.ask(() -> older.find(clocks.bootNanos()));
-        problems.ask(() -> TimingInForce.problems(settings, keeper.state()));
-        problems.ask(() -> MembersInForce.problems(settings, keeper.state()));
-        problems.ask(() -> store.problems(keeper.state()));
-        var remote =
-                new RemoteHosts(settings.self(), settings.tcpRemote(), TcpProbe::answers, keeper::state, log::propose);
+        problems.ask(() -> TimingInForce.problems(settings, replicatedState.state()));
+        problems.ask(() -> MembersInForce.problems(settings, replicatedState.state()));
+        problems.ask(() -> store.problems(replicatedState.state()));
+        var remote = new RemoteHosts(
+                settings.self(), settings.tcpRemote(), TcpProbe::answers, replicatedState::state, log::propose);
         problems.ask(remote::problems);
-        open(new RoundTimer("remote hosts", remote::round, remote.interval()));
+        open(new PeriodicTask("remote hosts", remote::tick, remote.interval()));
         settings.watchdog()
                 .ifPresent(device -> problems.ask(() -> WatchdogTimeout.problems(
-                        device, WatchdogTimeout.SYSFS, TimingInForce.of(settings, keeper.state()))));
-        problems.ask(() -> SecretProblems.of(keeper.state(), settings.self(), settings.secretsDir()));
+                        device, WatchdogTimeout.SYSFS, TimingInForce.of(settings, replicatedState.state()))));
+        problems.ask(() -> SecretProblems.of(replicatedState.state(), settings.self(), settings.secretsDir()));
         problems.ask(() -> KitFileProblems.of(
-                keeper.state(), settings.self(), hands.kitHosts().kits().refused()));
-        open(new RoundTimer("problems", problems::tellWhatIsNew, NodeProblems.INTERVAL));
-        var first = first(incarnation, hands.leftRunningFrom());
+                replicatedState.state(),
+                settings.self(),
+                executor.kitHosts().kits().refused()));
+        open(new PeriodicTask("problems", problems::tellWhatIsNew, NodeProblems.INTERVAL));
+        var first = first(incarnation, executor.leftRunningFrom());
         var loop = new NodeLoop(
                 first,
                 settings.jumpMillis(),
@@ -257,13 +266,13 @@ public final class ArkNode implements AutoCloseable {
                 new UdpPaths(
                         settings.self().value(),
                         paths,
-                        () -> keeper.state().index(),
+                        () -> replicatedState.state().index(),
                         round -> meter.sent(round, TimeUnit.NANOSECONDS.toMillis(clocks.bootNanos()))),
                 turn,
                 store,
-                hands,
+                executor,
                 new OwnProcess());
-        var running = new Parts(loop, log, paths, hands, problems);
+        var running = new Parts(loop, log, paths, executor, problems);
         parts = running;
         var heartbeats = new HeartbeatProblems(heartbeatPorts());
         problems.ask(() -> heartbeats.find(loop.view(), paths.statistics(), clocks.bootNanos()));
@@ -271,56 +280,59 @@ public final class ArkNode implements AutoCloseable {
         open(loop::end);
         Thread.ofPlatform().name("node").start(loop::run);
         var keys =
-                new ClusterKeyRounds(settings, problems, () -> log.consensus().ifPresent(RatisConsensus::keysChanged));
-        open(new RoundTimer("cluster key", keys::round, ClusterKeyRounds.INTERVAL));
-        var timing = new TimingAnswers(settings, keeper::state, log::propose);
-        open(new RoundTimer("timing", timing::round, TimingAnswers.INTERVAL));
-        var preflights = new PreflightRounds(
+                new ClusterKeyMonitor(settings, problems, () -> log.consensus().ifPresent(RatisConsensus::keysChanged));
+        open(new PeriodicTask("cluster key", keys::tick, ClusterKeyMonitor.INTERVAL));
+        var timing = new TimingAnswers(settings, replicatedState::state, log::propose);
+        open(new PeriodicTask("timing", timing::tick, TimingAnswers.INTERVAL));
+        var preflights = new PreflightMonitor(
                 settings.self(),
                 settings.preflightInterval(),
-                new NodePreflights(settings.self(), keeper, hands.kitHosts(), log),
+                new NodePreflights(settings.self(), replicatedState, executor.kitHosts(), log),
                 clocks::bootNanos);
-        open(new RoundTimer("preflights", preflights::round, settings.preflightInterval()));
-        var standbys = new StandbyRounds(
+        open(new PeriodicTask("preflights", preflights::tick, settings.preflightInterval()));
+        var standbys = new StandbyMonitor(
                 settings.self(),
                 settings.standbyInterval(),
-                new NodeStandbys(settings.self(), keeper, hands.kitHosts(), problems),
+                new NodeStandbys(settings.self(), replicatedState, executor.kitHosts(), problems),
                 clocks::bootNanos);
-        open(new RoundTimer("standby checks", standbys::round, settings.standbyInterval()));
-        var data = new DataRounds(settings.self(), new NodeData(keeper, hands.kitHosts(), log, problems));
-        open(new RoundTimer("data checks", data::round, DataRounds.INTERVAL));
-        var fencing = new FencingRounds(
+        open(new PeriodicTask("standby checks", standbys::tick, settings.standbyInterval()));
+        var data = new DataMonitor(settings.self(), new NodeData(replicatedState, executor.kitHosts(), log, problems));
+        open(new PeriodicTask("data checks", data::tick, DataMonitor.INTERVAL));
+        var fencing = new FencingMonitor(
                 settings.self(),
                 settings.preflightInterval(),
-                new NodeFencing(keeper, hands.kitHosts(), log),
+                new NodeFencing(replicatedState, executor.kitHosts(), log),
                 clocks::bootNanos);
-        open(new RoundTimer("fencing checks", fencing::round, settings.preflightInterval()));
+        open(new PeriodicTask("fencing checks", fencing::tick, settings.preflightInterval()));
         openAlertsAndReboots(problems, paths, loop);
-        var metrics = open(new NodeMetrics(settings, keeper::state, () -> report(running), paths::statistics, clocks));
-        keeper.onCommand(metrics::applied);
+        var metrics = open(
+                new NodeMetrics(settings, replicatedState::state, () -> report(running), paths::statistics, clocks));
+        replicatedState.onCommand(metrics::applied);
         problems.ask(metrics::problems);
-        var logs = new NodeLogs(settings, keeper, delays);
-        var answers = new OwnAnswers(logs, openRehearsals(hands, problems), () -> report(running), events::post);
-        var peers = new PeerRequests(settings.self(), keeper::state, log::ask, answers::answer);
+        var logs = new NodeLogs(settings, replicatedState, delays);
+        var answers = new OwnAnswers(logs, openRehearsals(executor, problems), () -> report(running), events::post);
+        var peers = new PeerRequests(settings.self(), replicatedState::state, log::ask, answers::answer);
         log.answerWith(peers::answer);
         open(AdminServer.start(
                 settings.adminAccess(),
                 new NodeAdmin(
                         settings.self(),
                         new MemberCommands(
-                                settings, keeper::state, new StoreMaker(settings, keeper::state, store::unusable)),
+                                settings,
+                                replicatedState::state,
+                                new StoreMaker(settings, replicatedState::state, store::unusable)),
                         upgrade,
-                        forming,
-                        keeper,
+                        bootstrap,
+                        replicatedState,
                         log,
-                        hands.kitHosts(),
+                        executor.kitHosts(),
                         scripts,
                         () -> report(running),
                         () -> new AdminReply.Configured(
-                                TimingInForce.explain(settings, keeper.state()), settings.configurationText()),
+                                TimingInForce.explain(settings, replicatedState.state()), settings.configurationText()),
                         new PluginChanges(
-                                hands.kitHosts(),
-                                keeper::state,
+                                executor.kitHosts(),
+                                replicatedState::state,
                                 settings.pluginsDir(),
                                 settings.runDir().resolve("plugins")),
                         preflights,
@@ -330,22 +342,22 @@ public final class ArkNode implements AutoCloseable {
         LOG.info("{} of cluster {} started, incarnation {}", settings.self(), settings.cluster(), incarnation);
     }
 
-    private RehearsalRounds openRehearsals(NodeHands hands, NodeProblems problems) {
+    private RehearsalScheduler openRehearsals(NodeExecutor executor, NodeProblems problems) {
         var file = new RehearsalFile(directory);
         var thread = Executors.newSingleThreadExecutor(
                 Thread.ofVirtual().name("rehearsal").factory());
         open(thread::shutdownNow);
-        var rehearsals = new RehearsalRounds(
+        var rehearsals = new RehearsalScheduler(
                 settings.self(),
                 settings.rehearsalTime(),
-                keeper::state,
-                new KitRehearsals(settings.self(), keeper::state, hands.kitHosts()),
+                replicatedState::state,
+                new KitRehearsals(settings.self(), replicatedState::state, executor.kitHosts()),
                 file.read(),
                 file::write,
                 () -> Instant.ofEpochMilli(clocks.wallMillis()).atZone(ZoneId.systemDefault()),
                 thread);
         problems.ask(rehearsals::problems);
-        open(new RoundTimer("rehearsals", rehearsals::round, RehearsalRounds.AGAIN));
+        open(new PeriodicTask("rehearsals", rehearsals::tick, RehearsalScheduler.AGAIN));
         return rehearsals;
     }
 
@@ -355,27 +367,28 @@ public final class ArkNode implements AutoCloseable {
                 settings.self(),
                 new RebootCommand(settings.rebootCommand(), directory, settings.runDir()),
                 clocks::bootNanos);
-        var alerts = open(new NodeAlerts(settings, keeper, problems, paths, clocks, loop::view, reboots::reason));
+        var alerts =
+                open(new NodeAlerts(settings, replicatedState, problems, paths, clocks, loop::view, reboots::reason));
         problems.ask(reboots::problems);
-        RoundTimer.Round round = () -> {
+        PeriodicTask.Task task = () -> {
             var view = loop.view();
             if (view.isCurrent() && view.lease().runs(clocks.bootNanos())) {
-                reboots.round(view.cluster(), alerts::hasTold);
+                reboots.tick(view.cluster(), alerts::hasTold);
             }
         };
-        open(new RoundTimer("reboots", round, RebootEscalation.INTERVAL));
+        open(new PeriodicTask("reboots", task, RebootEscalation.INTERVAL));
     }
 
-    private NodeHands hands(KitReporter news, GuardNotices notices) throws IOException {
+    private NodeExecutor executor(KitReporter news, GuardNotices notices) throws IOException {
         var guard = ChildProcessSettings.guard(settings);
         var kitHost = ChildProcessSettings.kitHost(settings);
         if (settings.members().get(settings.self()) == NodeRole.WITNESS) {
             news.ready(FromHost.Ready.NOTHING);
-            return new WitnessHands(
+            return new WitnessExecutor(
                     new KitHosts(kitHost, Guard.withoutNode(guard), () -> Long.MIN_VALUE, events::post, news::ready),
                     events::post);
         }
-        return new GuardAndKitHost(guard, kitHost, events::post, news::ready, notices::add, meter::guardWasLate);
+        return new GuardedExecutor(guard, kitHost, events::post, news::ready, notices::add, meter::guardWasLate);
     }
 
     private StepResult first(long incarnation, OptionalLong leftRunningFrom) {
@@ -394,9 +407,9 @@ public final class ArkNode implements AutoCloseable {
     }
 
     /** The timing in the log applies to the guard and the kits, too; the kits of its resources are warmed up. */
-    private void follow(NodeHands hands, ClusterState state) {
+    private void follow(NodeExecutor executor, ClusterState state) {
         var timing = TimingInForce.allowed(settings, state);
-        hands.timing(timing, TimingInForce.longestCallMillis(settings, timing));
+        executor.timing(timing, TimingInForce.longestCallMillis(settings, timing));
         var kits = state.resources().values().stream()
                 .filter(r -> r.priorities().containsKey(settings.self()))
                 .map(r -> KitCompatibility.bare(r.kit()))
@@ -404,7 +417,7 @@ public final class ArkNode implements AutoCloseable {
         if (state.fencing() != null) {
             kits.add(KitCompatibility.bare(state.fencing().settings().kit()));
         }
-        hands.kitHosts().used(kits);
+        executor.kitHosts().used(kits);
     }
 
     /** Heartbeats and consensus use the addresses in the state, as soon as this node knows it. */
@@ -424,7 +437,7 @@ public final class ArkNode implements AutoCloseable {
 
     /** Consensus uses a communication path on which heartbeats arrive. */
     private synchronized void connect(HeartbeatPaths paths, ConsensusLog log) {
-        var state = keeper.state();
+        var state = replicatedState.state();
         var now = clocks.bootNanos();
         var statistics = paths.statistics();
         log.consensus().filter(running -> state.isFormed()).ifPresent(consensus -> {
@@ -447,14 +460,14 @@ public final class ArkNode implements AutoCloseable {
         }
     }
 
-    private ClusterBootstrap forming(ConsensusLog log, NodeStore store, NodeProblems problems) throws IOException {
+    private ClusterBootstrap bootstrap(ConsensusLog log, NodeStore store, NodeProblems problems) throws IOException {
         var file = new FormationFile(directory, logs());
         return new ClusterBootstrap(
                 settings,
                 incarnations,
                 file,
                 new ClusterBootstrap.Surroundings(
-                        keeper,
+                        replicatedState,
                         log,
                         store,
                         versions,
@@ -464,7 +477,7 @@ public final class ArkNode implements AutoCloseable {
                             history.follow(formation);
                             log.begin(RatisConsensus.start(
                                     store.join(consensusSettings(formation, own.entry()), own),
-                                    keeper,
+                                    replicatedState,
                                     new FromConsensus()));
                         },
                         (kind, why) -> {
@@ -474,7 +487,7 @@ public final class ArkNode implements AutoCloseable {
     }
 
     private NodeReport report(Parts running) {
-        var hands = running.hands();
+        var executor = running.executor();
         return new NodeReports(
                         running.loop().view(),
                         running.log().view(),
@@ -483,9 +496,9 @@ public final class ArkNode implements AutoCloseable {
                         clocks.bootNanos())
                 .report(
                         Version.TEXT,
-                        hands.renewals(),
-                        hands.guardState(),
-                        hands.kitHosts().state(),
+                        executor.renewals(),
+                        executor.guardState(),
+                        executor.kitHosts().state(),
                         running.problems().all(),
                         upgrade.text());
     }
@@ -497,7 +510,8 @@ public final class ArkNode implements AutoCloseable {
     /** How this node is now. */
     Snapshot snapshot() {
         var running = running();
-        return new Snapshot(keeper.state(), report(running), running.loop().view());
+        return new Snapshot(
+                replicatedState.state(), report(running), running.loop().view());
     }
 
     /** Where parts of the process that are not the node's own report problems of this machine. */
@@ -582,10 +596,10 @@ public final class ArkNode implements AutoCloseable {
     }
 
     private void endCleanly() {
-        var node = keeper.state().nodes().get(settings.self());
+        var node = replicatedState.state().nodes().get(settings.self());
         var left = node != null && node.presence() == MembershipState.LEFT;
-        var unprotected =
-                !UnprotectedServices.on(keeper.state(), settings.self()).isEmpty();
+        var unprotected = !UnprotectedServices.on(replicatedState.state(), settings.self())
+                .isEmpty();
         end(
                 NodeExit.Kind.STOPPED,
                 settings.self()

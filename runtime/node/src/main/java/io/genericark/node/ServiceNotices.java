@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the service manager how this node is: when it has started, changes of its status, and that its loop is alive. {@link #round} is for
+ * Tells the service manager how this node is: when it has started, changes of its status, and that its loop is alive. {@link #tick} is for
  * one thread.
  *
  * <p>The start is complete when the node holds a lease. A node whose peers are not running cannot get one, and does not wait for them: a
@@ -54,7 +54,7 @@ final class ServiceNotices {
         aliveNanos = startedNanos;
     }
 
-    void round() {
+    void tick() {
         var seen = node.get();
         var waiting = waitsFor.get();
         var line = waiting.isPresent()

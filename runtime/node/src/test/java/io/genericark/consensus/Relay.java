@@ -65,13 +65,13 @@ public final class Relay implements AutoCloseable {
         mode = Mode.SILENT;
     }
 
-    /** Closes all connections, also new ones, until {@link #mend}. */
+    /** Closes all connections, also new ones, until {@link #repair}. */
     public void cut() {
         mode = Mode.CUT;
         sockets.forEach(Relay::release);
     }
 
-    public void mend() {
+    public void repair() {
         mode = Mode.OPEN;
     }
 

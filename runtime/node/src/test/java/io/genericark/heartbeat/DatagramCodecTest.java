@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.heartbeat.Datagram.Ack;
 import io.genericark.heartbeat.Datagram.Build;
-import io.genericark.heartbeat.Datagram.Greeting;
 import io.genericark.heartbeat.Datagram.Hearing;
 import io.genericark.heartbeat.Datagram.Heartbeat;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Nack;
 import io.genericark.heartbeat.Datagram.NackReason;
-import io.genericark.heartbeat.Decoded.Accepted;
-import io.genericark.heartbeat.Decoded.Dropped;
+import io.genericark.heartbeat.DecodeResult.Accepted;
+import io.genericark.heartbeat.DecodeResult.Dropped;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import java.nio.ByteBuffer;
@@ -30,7 +30,7 @@ class DatagramCodecTest {
     private static final Heartbeat HEARTBEAT = new Heartbeat("node-a", 7, 42, Hearing.HEARS_YOU, 99);
     private static final Ack ACK = new Ack("node-a", 7, 8, 42, 3);
     private static final Nack NACK = new Nack("node-a", 8, 42, NackReason.INCARNATION_OVER);
-    private static final Greeting GREETING = new Greeting(
+    private static final Hello GREETING = new Hello(
             "node-a",
             7,
             1,
@@ -78,8 +78,8 @@ class DatagramCodecTest {
         ByteBuffer recorded = nodeA.encode("node-b", HEARTBEAT);
         knownToB.speakAs(9);
         assertThat(nodeB.decode(recorded)).isEqualTo(deaf);
-        DatagramCodec startedAnew = new DatagramCodec(KEYS, "c1", "node-b", new Incarnations());
-        assertThat(startedAnew.decode(recorded)).isEqualTo(deaf);
+        DatagramCodec startedAgain = new DatagramCodec(KEYS, "c1", "node-b", new Incarnations());
+        assertThat(startedAgain.decode(recorded)).isEqualTo(deaf);
     }
 
     @Test
@@ -114,22 +114,22 @@ class DatagramCodecTest {
     void theLongestNamesFitAndLongerOnesAreRefused() {
         String longest = "n".repeat(DatagramCodec.MAX_NAME_BYTES);
         DatagramCodec codec = new DatagramCodec(KEYS, "c1", longest, knownToA);
-        Greeting greeting = new Greeting(
+        Hello hello = new Hello(
                 longest,
                 1,
                 2,
-                Greeting.NONE,
+                Hello.NONE,
                 Datagram.Standing.EMPTY,
-                Greeting.NONE,
+                Hello.NONE,
                 Datagram.Welcome.NONE,
-                Greeting.NONE,
+                Hello.NONE,
                 0,
                 new Build(127, longest),
                 "n".repeat(DatagramCodec.MAX_NEWS_BYTES));
-        ByteBuffer bytes = codec.encode(longest, greeting);
+        ByteBuffer bytes = codec.encode(longest, hello);
         assertThat(bytes.remaining()).isEqualTo(DatagramCodec.MAX_BYTES);
-        assertThat(codec.decode(bytes)).isEqualTo(new Accepted(greeting));
-        assertThatThrownBy(() -> codec.encode(longest + "n", greeting)).isInstanceOf(IllegalArgumentException.class);
+        assertThat(codec.decode(bytes)).isEqualTo(new Accepted(hello));
+        assertThatThrownBy(() -> codec.encode(longest + "n", hello)).isInstanceOf(IllegalArgumentException.class);
     }
 
     /** Earlier versions accept exactly this length, and compare the numbers of greetings. */
@@ -147,8 +147,8 @@ class DatagramCodecTest {
         assertThat(nodeB.decode(current)).isEqualTo(new Accepted(running(new Build(5, ""))));
     }
 
-    private static Greeting running(Build build) {
-        return new Greeting(
+    private static Hello running(Build build) {
+        return new Hello(
                 GREETING.from(),
                 GREETING.incarnation(),
                 GREETING.number(),
@@ -210,7 +210,7 @@ class DatagramCodecTest {
                     .put(body)
                     .put(mac.doFinal(body))
                     .flip();
-            Decoded decoded = nodeB.decode(sealed);
+            DecodeResult decoded = nodeB.decode(sealed);
             if (decoded instanceof Accepted accepted) {
                 assertThat(nodeB.decode(nodeA.encode("node-b", accepted.datagram())))
                         .isEqualTo(accepted);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.heartbeat.Datagram.Ack;
-import io.genericark.heartbeat.Datagram.Greeting;
 import io.genericark.heartbeat.Datagram.Hearing;
 import io.genericark.heartbeat.Datagram.Heartbeat;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.heartbeat.HeartbeatPaths.Self;
 import io.genericark.keys.ClusterKey;
@@ -140,30 +140,29 @@ class HeartbeatPathsTest {
             }
 
             @Override
-            public boolean answers(Greeting stranger) {
+            public boolean answers(Hello stranger) {
                 return stranger.standing() == Standing.WITH_LEADER;
             }
         });
         HeartbeatPaths a = start("node-a", atA, "node-c", atC, (datagram, at) -> heardByA.add(datagram));
-        a.send("node-c", greeting("node-a", Standing.EMPTY));
+        a.send("node-c", hello("node-a", Standing.EMPTY));
         awaitDropped(c, 0, DropCause.UNKNOWN_SENDER);
-        a.send("node-c", greeting("node-a", Standing.WITH_LEADER));
-        assertThat(next(heardByC)).isEqualTo(greeting("node-a", Standing.WITH_LEADER));
+        a.send("node-c", hello("node-a", Standing.WITH_LEADER));
+        assertThat(next(heardByC)).isEqualTo(hello("node-a", Standing.WITH_LEADER));
         next(heardByC); // over the other path
-        c.send("node-a", greeting("node-c", Standing.EMPTY));
-        assertThat(next(heardByA)).isEqualTo(greeting("node-c", Standing.EMPTY));
+        c.send("node-a", hello("node-c", Standing.EMPTY));
+        assertThat(next(heardByA)).isEqualTo(hello("node-c", Standing.EMPTY));
 
         c.peers(0, Map.of("node-b", atB[0]));
         assertThat(c.statistics().getFirst().peers()).containsOnlyKeys("node-b");
     }
 
-    private static Greeting greeting(String from, Standing standing) {
-        return greeting(from, standing, 1, Greeting.NONE, Datagram.Build.UNREPORTED);
+    private static Hello hello(String from, Standing standing) {
+        return hello(from, standing, 1, Hello.NONE, Datagram.Build.UNREPORTED);
     }
 
-    private static Greeting greeting(String from, Standing standing, long number, UUID log, Datagram.Build build) {
-        return new Greeting(
-                from, 1, number, new UUID(0, 1), standing, log, Datagram.Welcome.NONE, Greeting.NONE, 0, build);
+    private static Hello hello(String from, Standing standing, long number, UUID log, Datagram.Build build) {
+        return new Hello(from, 1, number, new UUID(0, 1), standing, log, Datagram.Welcome.NONE, Hello.NONE, 0, build);
     }
 
     @Test
@@ -172,16 +171,16 @@ class HeartbeatPathsTest {
         var build = new Datagram.Build(5, "1.2");
         HeartbeatPaths a = nodeA();
         HeartbeatPaths b = nodeB();
-        b.send("node-a", greeting("node-b", Standing.WITH_LEADER, 1, log, build));
+        b.send("node-a", hello("node-b", Standing.WITH_LEADER, 1, log, build));
         a.news().tell("sent 4713");
 
-        a.send("node-b", greeting("node-a", Standing.WITH_LEADER, 1, log, Datagram.Build.UNREPORTED));
+        a.send("node-b", hello("node-a", Standing.WITH_LEADER, 1, log, Datagram.Build.UNREPORTED));
         next(heardByB);
         assertThat(b.news().ofPeers()).isEmpty();
-        a.send("node-b", greeting("node-a", Standing.WITH_LEADER, 2, log, build));
+        a.send("node-b", hello("node-a", Standing.WITH_LEADER, 2, log, build));
         await().until(() -> !b.news().ofPeers().isEmpty());
         assertThat(b.news().ofPeers()).isEqualTo(Map.of("node-a", new PeerNews.News(1, "sent 4713")));
-        a.send("node-b", greeting("node-a", Standing.WITH_LEADER, 3, new UUID(0, 8), build));
+        a.send("node-b", hello("node-a", Standing.WITH_LEADER, 3, new UUID(0, 8), build));
         await().until(() -> b.news().ofPeers().isEmpty());
     }
 

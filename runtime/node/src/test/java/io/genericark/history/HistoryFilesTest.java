@@ -100,7 +100,7 @@ class HistoryFilesTest {
         var whole = Files.readString(newest());
         Files.writeString(newest(), whole.substring(0, whole.length() - 30));
 
-        assertThat(files.written(LOG)).isEqualTo(new Written(first.index(), 1));
+        assertThat(files.written(LOG)).isEqualTo(new LastEntries(first.index(), 1));
         files.append(LOG, List.of(second));
 
         assertThat(newest()).hasContent(whole);
@@ -138,7 +138,7 @@ class HistoryFilesTest {
         var text = Files.readString(newer).replace("ark.operations/1", "ark.operations/2");
         Files.writeString(newer, text);
 
-        assertThat(files.written(LOG)).isEqualTo(Written.NOTHING);
+        assertThat(files.written(LOG)).isEqualTo(LastEntries.NOTHING);
         files.append(LOG, List.of(change("second")));
 
         assertThat(newer).hasContent(text);
@@ -156,7 +156,7 @@ class HistoryFilesTest {
         files.append(OTHER_LOG, List.of(change("second")));
 
         assertThat(inDirectory()).hasSize(2);
-        assertThat(files.written(LOG)).isEqualTo(Written.NOTHING);
+        assertThat(files.written(LOG)).isEqualTo(LastEntries.NOTHING);
         assertThat(files.written(OTHER_LOG).count()).isEqualTo(1);
         assertThat(all().operations()).hasSize(2);
     }
@@ -188,6 +188,6 @@ class HistoryFilesTest {
     void withoutFilesThereIsNothing() {
         assertThat(all()).isEqualTo(new History(List.of(), List.of()));
         assertThat(files.checkpoint()).isEmpty();
-        assertThat(files.written(LOG)).isEqualTo(Written.NOTHING);
+        assertThat(files.written(LOG)).isEqualTo(LastEntries.NOTHING);
     }
 }

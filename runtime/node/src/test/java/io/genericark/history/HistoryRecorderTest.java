@@ -226,7 +226,7 @@ class HistoryRecorderTest {
         }
 
         @Override
-        public Written written(UUID log) {
+        public LastEntries written(UUID log) {
             return store.written(log);
         }
 
@@ -256,7 +256,7 @@ class HistoryRecorderTest {
         }
 
         @Override
-        public Written written(UUID log) {
+        public LastEntries written(UUID log) {
             return store.written(log);
         }
 

@@ -49,7 +49,7 @@ class ServiceNoticesTest {
     /** Lets time pass, in rounds. */
     private void pass(int seconds) {
         for (var second = 0; second < seconds; second++) {
-            notices.round();
+            notices.tick();
             nowNanos += ServiceNotices.INTERVAL.toNanos();
         }
     }

@@ -4,13 +4,13 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
-import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.syntax.ShownValues;
 import io.genericark.shell.command.vip.VipOptions;
 import io.genericark.shell.command.vip.WalkOptions;
-import io.genericark.shell.rehearsal.SwitchoverPlan;
+import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.render.Language;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
@@ -43,8 +43,8 @@ public final class PageCommands implements Commands {
     }
 
     @Override
-    public SwitchoverPlan plan(ClusterSnapshot look, Tag tag, NodeId to) {
-        return Plans.of(look, new Switchover(tag, to, "", KitOverride.NOTHING));
+    public SwitchoverPlan plan(ClusterSnapshot snapshot, Tag tag, NodeId to) {
+        return Plans.of(snapshot, new Switchover(tag, to, "", KitOverride.NOTHING));
     }
 
     @Override
@@ -53,8 +53,8 @@ public final class PageCommands implements Commands {
     }
 
     @Override
-    public Optional<List<Walk>> walks(NodeAccess node, ClusterSnapshot look, Tag tag) {
-        return VipOptions.canRehearse(look, tag)
+    public Optional<List<ReachabilityCheck>> walks(NodeAccess node, ClusterSnapshot snapshot, Tag tag) {
+        return VipOptions.canRehearse(snapshot, tag)
                 ? Optional.of(new WalkOptions().walks(new Ark(console(new StringWriter()), node), VipOptions.of(tag)))
                 : Optional.empty();
     }

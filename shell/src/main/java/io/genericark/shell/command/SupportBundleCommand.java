@@ -105,9 +105,9 @@ final class SupportBundleCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var target = file == null ? Path.of("ark-support-" + now() + ".zip") : file;
         var redaction = new Redaction(PasswordHints::isPassword);
-        var look = look();
-        look.ifPresent(seen -> redaction.addAllIn(Codec.mapper().valueToTree(seen.state())));
-        var written = write(target, redaction, look);
+        var snapshot = snapshot();
+        snapshot.ifPresent(seen -> redaction.addAllIn(Codec.mapper().valueToTree(seen.state())));
+        var written = write(target, redaction, snapshot);
         ark.print(
                 () -> "wrote " + written.file() + ": " + (written.bytes() + 1023) / 1024 + " KB, "
                         + written.parts().size() + " parts\n",
@@ -134,15 +134,15 @@ final class SupportBundleCommand implements Callable<Integer> {
                 .format(Instant.ofEpochMilli(ark.console().time().nowMillis()));
     }
 
-    private Optional<ClusterSnapshot> look() {
+    private Optional<ClusterSnapshot> snapshot() {
         try {
-            return Optional.of(ark.node().look());
+            return Optional.of(ark.node().snapshot());
         } catch (CommandFailure noNode) {
             return Optional.empty(); // each part that needs the node says why it is missing
         }
     }
 
-    private Written write(Path target, Redaction redaction, Optional<ClusterSnapshot> look)
+    private Written write(Path target, Redaction redaction, Optional<ClusterSnapshot> snapshot)
             throws InterruptedException {
         var done = false;
         var created = false;
@@ -152,8 +152,8 @@ final class SupportBundleCommand implements Callable<Integer> {
             for (var shown : SHOWN) {
                 add(bundle, shown);
             }
-            if (look.isPresent()) {
-                addLogs(bundle, look.get());
+            if (snapshot.isPresent()) {
+                addLogs(bundle, snapshot.get());
             }
             bundle.add("journal.txt", "the service in the journal of this machine", MachineFacts.journal());
             bundle.add("machine.txt", "this machine", MachineFacts.all());
@@ -209,9 +209,9 @@ final class SupportBundleCommand implements Callable<Integer> {
         }
     }
 
-    private void addLogs(Bundle bundle, ClusterSnapshot look) throws IOException, InterruptedException {
-        var nodes = new TreeSet<NodeId>(look.state().nodes().keySet());
-        nodes.add(look.report().node());
+    private void addLogs(Bundle bundle, ClusterSnapshot snapshot) throws IOException, InterruptedException {
+        var nodes = new TreeSet<NodeId>(snapshot.state().nodes().keySet());
+        nodes.add(snapshot.report().node());
         var reader = new NodeLogReader(ark.node(), 0, Level.TRACE, "");
         var found = EachNode.ask(nodes, node -> reader.latest(node, LOG_LINES));
         for (var node : found.answers().entrySet()) {

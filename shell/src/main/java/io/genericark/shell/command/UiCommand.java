@@ -60,7 +60,7 @@ final class UiCommand implements Callable<Integer> {
     public Integer call() {
         var address = address();
         var node = ark.node();
-        node.look(); // a wrong socket is reported here, not in the browser
+        node.snapshot(); // a wrong socket is reported here, not in the browser
         var time = ark.console().time();
         var api = new PageApi(
                 () -> node,

@@ -3,7 +3,7 @@ package io.genericark.shell.definition;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.state.ClusterState;
-import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.dryrun.Step;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -43,7 +43,7 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
             Surplus surplus,
             NewParameters parameters,
             Wording wording) {
-        var rehearsed = new RehearsedChanges(state);
+        var rehearsed = new DryRunChanges(state);
         var definitions = new DefinitionChanges(rehearsed, here, wanted, surplus, wording);
         var services = new ServiceChanges(rehearsed, wanted, surplus);
         var placement = new PlacementChanges(rehearsed, wanted, surplus, wording);

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes of kits and resources. None of them but the deletion concerns what is in service. */
 final class DefinitionChanges {
-    private final RehearsedChanges changes;
+    private final DryRunChanges changes;
     private final NodeId here;
     private final Definition wanted;
     private final Surplus surplus;
     private final Wording wording;
 
-    DefinitionChanges(RehearsedChanges changes, NodeId here, Definition wanted, Surplus surplus, Wording wording) {
+    DefinitionChanges(DryRunChanges changes, NodeId here, Definition wanted, Surplus surplus, Wording wording) {
         this.changes = changes;
         this.here = here;
         this.wanted = wanted;

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 
 /** Changes of sites, failover policies and colocations. Only a colocation can move a service. */
 final class PlacementChanges {
-    private final RehearsedChanges changes;
+    private final DryRunChanges changes;
     private final Definition wanted;
     private final Surplus surplus;
     private final Wording wording;
 
-    PlacementChanges(RehearsedChanges changes, Definition wanted, Surplus surplus, Wording wording) {
+    PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplus, Wording wording) {
         this.changes = changes;
         this.wanted = wanted;
         this.surplus = surplus;

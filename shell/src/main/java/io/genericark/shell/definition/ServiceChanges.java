@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 final class ServiceChanges {
     private static final String REASON = "the definition of the cluster was applied";
 
-    private final RehearsedChanges changes;
+    private final DryRunChanges changes;
     private final Definition wanted;
     private final Surplus surplus;
 
-    ServiceChanges(RehearsedChanges changes, Definition wanted, Surplus surplus) {
+    ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus) {
         this.changes = changes;
         this.wanted = wanted;
         this.surplus = surplus;

@@ -20,24 +20,24 @@ final class Prompt {
 
     String text() {
         try {
-            var look = look();
-            var quorum = look.hasQuorum() ? "" : console.page().paint().apply(Tone.BAD, " NO QUORUM");
-            return "ark(" + look.state().cluster() + "@" + look.report().node() + quorum + ")> ";
+            var snapshot = snapshot();
+            var quorum = snapshot.hasQuorum() ? "" : console.page().paint().apply(Tone.BAD, " NO QUORUM");
+            return "ark(" + snapshot.state().cluster() + "@" + snapshot.report().node() + quorum + ")> ";
         } catch (CommandFailure unreachable) {
             return "ark(" + console.page().paint().apply(Tone.BAD, "no node") + ")> ";
         }
     }
 
     /** The Ctrl-C that ended the last line may still interrupt the first request. */
-    private ClusterSnapshot look() {
+    private ClusterSnapshot snapshot() {
         try {
-            return ark.node().look();
+            return ark.node().snapshot();
         } catch (CommandFailure trouble) {
             if (trouble.exit() != Exit.INTERRUPTED) {
                 throw trouble;
             }
             var _ = Thread.interrupted();
-            return ark.node().look();
+            return ark.node().snapshot();
         }
     }
 }

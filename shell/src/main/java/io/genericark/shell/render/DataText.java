@@ -11,7 +11,7 @@ import java.util.List;
 public final class DataText {
     private DataText() {}
 
-    public static String of(List<DataView.Copy> copies, ClusterSnapshot look, Page page) {
+    public static String of(List<DataView.Copy> copies, ClusterSnapshot snapshot, Page page) {
         if (copies.isEmpty()) {
             return page.say("no kit has reported replicated data") + "\n";
         }
@@ -21,20 +21,23 @@ public final class DataText {
                     Table.cell(copy.tag().value()),
                     Table.cell(copy.node().value()),
                     Table.cell(copy.state(), copy.current() ? Tone.GOOD : Tone.WARNING),
-                    Table.cell(copy.sinceMillis() == 0 ? "-" : DurationText.text(look.millisSince(copy.sinceMillis()))),
+                    Table.cell(
+                            copy.sinceMillis() == 0
+                                    ? "-"
+                                    : DurationText.text(snapshot.millisSince(copy.sinceMillis()))),
                     Table.cell(copy.isOwner() && copy.why().isEmpty() ? page.say("in service here") : copy.why()));
         }
         var text = new StringBuilder(table.text(page));
         copies.stream()
                 .filter(copy -> !copy.current())
-                .forEach(copy ->
-                        text.append(Printable.of(page.say(next(copy, look)))).append('\n'));
+                .forEach(copy -> text.append(Printable.of(page.say(next(copy, snapshot))))
+                        .append('\n'));
         return text.toString();
     }
 
     /** Not wrapped, so that commands can be copied. */
-    private static Message next(DataView.Copy copy, ClusterSnapshot look) {
-        if (look.state().placementOf(copy.tag()).owner() == null) {
+    private static Message next(DataView.Copy copy, ClusterSnapshot snapshot) {
+        if (snapshot.state().placementOf(copy.tag()).owner() == null) {
             return Message.of(
                     "{} on {} is synchronised when a current copy is in service. If none comes back, and the writes that it"
                             + " lacks may be lost: ark data accept {} {}",

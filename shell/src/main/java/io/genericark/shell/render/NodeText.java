@@ -11,10 +11,10 @@ public final class NodeText {
 
     private NodeText() {}
 
-    public static String of(ClusterSnapshot look, NodeRow node) {
+    public static String of(ClusterSnapshot snapshot, NodeRow node) {
         var page = new NodeText();
         page.line("node", node.node());
-        page.line("state", node.state() + (look.hasQuorum() ? "" : "?"));
+        page.line("state", node.state() + (snapshot.hasQuorum() ? "" : "?"));
         page.line("role", node.role());
         page.line("mode", node.mode());
         if (!node.site().isEmpty()) {
@@ -25,8 +25,8 @@ public final class NodeText {
         page.line("version", node.version().isEmpty() ? "-" : node.version());
         page.line("suspected by", node.suspectedBy().isEmpty() ? "-" : String.join(" ", node.suspectedBy()));
         page.line("in service", node.inService().isEmpty() ? "-" : String.join(" ", node.inService()));
-        if (look.report().node().value().equals(node.node())) {
-            page.own(look);
+        if (snapshot.report().node().value().equals(node.node())) {
+            page.own(snapshot);
         } else {
             page.line("last heard", DurationText.ago(node.heardMillisAgo()));
             page.line("paths", node.pathsUp() + " of " + node.paths() + " work");
@@ -37,8 +37,8 @@ public final class NodeText {
         return page.text.toString();
     }
 
-    private void own(ClusterSnapshot look) {
-        var report = look.report();
+    private void own(ClusterSnapshot snapshot) {
+        var report = snapshot.report();
         var renewals = report.renewals();
         line("lease", report.leaseLeftMillis() < 0 ? "none" : "valid, " + report.leaseLeftMillis() + " ms left");
         line(

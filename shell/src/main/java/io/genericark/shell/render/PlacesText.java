@@ -9,19 +9,19 @@ import java.util.ArrayList;
 
 /** The last reported state of each resource on every node, not only on its owner. */
 public final class PlacesText {
-    private final ClusterSnapshot look;
+    private final ClusterSnapshot snapshot;
     private final Page page;
 
-    public PlacesText(ClusterSnapshot look, Page page) {
-        this.look = look;
+    public PlacesText(ClusterSnapshot snapshot, Page page) {
+        this.snapshot = snapshot;
         this.page = page;
     }
 
     /** One row for each node and resource. */
     public String byNode() {
         var table = new Table("NODE", "RESOURCE", "STATE", "PRIORITY", "NOTE");
-        for (var node : look.state().nodes().keySet()) {
-            for (var resource : look.state().resources().values()) {
+        for (var node : snapshot.state().nodes().keySet()) {
+            for (var resource : snapshot.state().resources().values()) {
                 var priority = resource.priorities().get(node);
                 if (priority != null) {
                     table.row(
@@ -29,7 +29,7 @@ public final class PlacesText {
                             cell(resource.tag().value()),
                             cell(state(resource, node)),
                             cell(priority.toString()),
-                            cell(look.state().statusOf(resource.tag(), node).note()));
+                            cell(snapshot.state().statusOf(resource.tag(), node).note()));
                 }
             }
         }
@@ -38,12 +38,12 @@ public final class PlacesText {
 
     /** One row for each resource, one column for each node. */
     public String byResource() {
-        var nodes = look.state().nodes().keySet();
+        var nodes = snapshot.state().nodes().keySet();
         var headings = new ArrayList<String>();
         headings.add("RESOURCE");
         nodes.forEach(n -> headings.add(n.value()));
         var table = new Table(headings.toArray(String[]::new));
-        for (var resource : look.state().resources().values()) {
+        for (var resource : snapshot.state().resources().values()) {
             var row = new ArrayList<Table.Cell>();
             row.add(cell(resource.tag().value()));
             for (var node : nodes) {
@@ -56,7 +56,7 @@ public final class PlacesText {
     }
 
     private String state(Resource resource, NodeId node) {
-        var word = look.state().statusOf(resource.tag(), node).state().name();
-        return look.hasQuorum() ? word : word + "?";
+        var word = snapshot.state().statusOf(resource.tag(), node).state().name();
+        return snapshot.hasQuorum() ? word : word + "?";
     }
 }

@@ -1,6 +1,6 @@
 package io.genericark.shell.render;
 
-import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.dryrun.Step;
 import java.util.List;
 import java.util.Locale;
 

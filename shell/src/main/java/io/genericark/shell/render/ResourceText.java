@@ -18,15 +18,15 @@ public final class ResourceText {
 
     private ResourceText() {}
 
-    public static String of(ClusterSnapshot look, Resource resource) {
+    public static String of(ClusterSnapshot snapshot, Resource resource) {
         var page = new ResourceText();
         page.definition(resource);
-        page.parameters(look, resource);
-        page.surroundings(look, resource);
-        page.states(look, resource);
+        page.parameters(snapshot, resource);
+        page.surroundings(snapshot, resource);
+        page.states(snapshot, resource);
         page.policy(resource);
-        page.failover(look, resource);
-        page.colocation(look, resource);
+        page.failover(snapshot, resource);
+        page.colocation(snapshot, resource);
         return page.text.toString();
     }
 
@@ -39,11 +39,11 @@ public final class ResourceText {
     }
 
     /** The configured parameters, and those that a running resource was restored with. */
-    private void parameters(ClusterSnapshot look, Resource resource) {
+    private void parameters(ClusterSnapshot snapshot, Resource resource) {
         resource.parameters().forEach((name, value) -> line("parameter " + name, value));
         resource.nodeParameters()
                 .forEach((node, own) -> own.forEach((name, value) -> line("parameter " + name + " on " + node, value)));
-        var placement = look.state().placementOf(resource.tag());
+        var placement = snapshot.state().placementOf(resource.tag());
         var owner = placement.owner();
         if (owner == null || !placement.restoredWith().containsKey(resource.tag())) {
             return;
@@ -59,8 +59,8 @@ public final class ResourceText {
         line("to apply now", "ark resource set " + resource.tag() + " --now");
     }
 
-    private void surroundings(ClusterSnapshot look, Resource resource) {
-        var state = look.state();
+    private void surroundings(ClusterSnapshot snapshot, Resource resource) {
+        var state = snapshot.state();
         line("needed by", list(Hierarchies.parents(state, resource.tag())));
         line("needs", list(Hierarchies.children(state, resource.tag())));
         var placement = state.placementOf(resource.tag());
@@ -70,7 +70,7 @@ public final class ResourceText {
                         ? "nowhere: " + placement.cause()
                         : "on " + placement.owner() + ", epoch " + placement.epoch() + ": " + placement.cause());
         placement.failedOn().forEach((node, why) -> line("failed on " + node, why));
-        var millis = look.millisToRetry(Hierarchies.of(state, resource.tag()));
+        var millis = snapshot.millisToRetry(Hierarchies.of(state, resource.tag()));
         if (millis >= 0) {
             line(
                     "next retry",
@@ -79,14 +79,14 @@ public final class ResourceText {
         }
     }
 
-    private void states(ClusterSnapshot look, Resource resource) {
+    private void states(ClusterSnapshot snapshot, Resource resource) {
         resource.priorities().forEach((node, priority) -> {
-            var status = look.state().statusOf(resource.tag(), node);
+            var status = snapshot.state().statusOf(resource.tag(), node);
             line(
                     "on " + node,
                     status.state() + ", priority " + priority
                             + (status.sinceMillis() > 0
-                                    ? ", since " + DurationText.text(look.millisSince(status.sinceMillis()))
+                                    ? ", since " + DurationText.text(snapshot.millisSince(status.sinceMillis()))
                                     : "")
                             + (status.note().isEmpty() ? "" : ", " + status.note()));
         });
@@ -118,14 +118,14 @@ public final class ResourceText {
         line("kit mismatch", policy.kitMismatch());
     }
 
-    private void failover(ClusterSnapshot look, Resource resource) {
-        var hierarchy = Hierarchies.of(look.state(), resource.tag());
-        var policy = look.state().policies().rules().failoverOf(resource.tag());
+    private void failover(ClusterSnapshot snapshot, Resource resource) {
+        var hierarchy = Hierarchies.of(snapshot.state(), resource.tag());
+        var policy = snapshot.state().policies().rules().failoverOf(resource.tag());
         var own = policy.failover();
-        var inForce = FailoverLimits.of(look.state(), hierarchy);
+        var inForce = FailoverLimits.of(snapshot.state(), hierarchy);
         line("failover", own == inForce ? own : own + "; " + inForce + " applies, the strictest of its hierarchy");
         if (inForce == Failover.ASK) {
-            var asking = FailoverLimits.policy(look.state(), hierarchy);
+            var asking = FailoverLimits.policy(snapshot.state(), hierarchy);
             line(
                     "without an answer",
                     asking.answerMillis() == 0
@@ -138,8 +138,8 @@ public final class ResourceText {
         }
     }
 
-    private void colocation(ClusterSnapshot look, Resource resource) {
-        var colocation = look.state().policies().rules().colocationOf(resource.tag());
+    private void colocation(ClusterSnapshot snapshot, Resource resource) {
+        var colocation = snapshot.state().policies().rules().colocationOf(resource.tag());
         neighbours("avoids", colocation.avoid());
         neighbours("never with", colocation.neverWith());
         neighbours("only with", colocation.onlyWith());

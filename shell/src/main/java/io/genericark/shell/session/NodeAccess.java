@@ -61,20 +61,20 @@ public final class NodeAccess {
     }
 
     /** The cluster as this node knows it now. */
-    public ClusterSnapshot look() {
-        var seen = ask(new AdminRequest.Look(), AdminReply.Seen.class);
-        var look = new ClusterSnapshot(seen.state(), seen.node(), time.nowMillis());
-        return KitProblems.of(look).isEmpty()
-                ? look
-                : new ClusterSnapshot(look.state(), look.report(), look.nowMillis(), kitSources());
+    public ClusterSnapshot snapshot() {
+        var seen = ask(new AdminRequest.GetSnapshot(), AdminReply.Snapshot.class);
+        var snapshot = new ClusterSnapshot(seen.state(), seen.node(), time.nowMillis());
+        return KitProblems.of(snapshot).isEmpty()
+                ? snapshot
+                : new ClusterSnapshot(snapshot.state(), snapshot.report(), snapshot.nowMillis(), kitSources());
     }
 
     /** When the other nodes last checked the resources that they own. One that does not answer at once is left out: it may just have died. */
-    public Map<Tag, Long> checksElsewhere(ClusterSnapshot look) throws InterruptedException {
-        var state = look.state();
+    public Map<Tag, Long> checksElsewhere(ClusterSnapshot snapshot) throws InterruptedException {
+        var state = snapshot.state();
         var owners = state.placements().values().stream()
                 .flatMap(placement -> Stream.ofNullable(placement.owner()))
-                .filter(owner -> !owner.equals(look.report().node()) && look.isHeard(owner))
+                .filter(owner -> !owner.equals(snapshot.report().node()) && snapshot.isHeard(owner))
                 .collect(Collectors.toSet());
         var checked = new HashMap<Tag, Long>();
         EachNode.askWithin(

@@ -35,7 +35,7 @@ public record ClusterSettings(String name, List<NodeEntry> nodes, SortedMap<Stri
      * @throws IllegalArgumentException when the name would be trouble in commands and file names
      */
     public static ClusterSettings named(String name) {
-        return new ClusterSettings(GoodName.checked(name, "a cluster"), List.of(), new TreeMap<>());
+        return new ClusterSettings(NameRules.checked(name, "a cluster"), List.of(), new TreeMap<>());
     }
 
     /** From a configuration; of its other settings only those whose paths pass. */

@@ -27,7 +27,7 @@ public final class Interview {
 
     /** The cluster with its nodes; this machine is the first one. */
     public ClusterSettings nodes(ClusterSettings cluster, Ports ports) {
-        var name = until("Name of this node", shortName(), text -> GoodName.checked(text, "a node"));
+        var name = until("Name of this node", shortName(), text -> NameRules.checked(text, "a node"));
         questions.say("This machine has " + here.text() + ".");
         var self = until(
                 "Its address; if the nodes share several networks, one in each: A,B",
@@ -92,7 +92,7 @@ public final class Interview {
 
     private String shortName() {
         var name = host.replaceFirst("\\..*", "");
-        return GoodName.is(name) ? name : "node-a";
+        return NameRules.is(name) ? name : "node-a";
     }
 
     private <T> T until(String question, String byDefault, Function<String, T> reader) {

@@ -55,7 +55,7 @@ public record NodeEntry(NodeId name, NodeRole role, HostPort address, List<HostP
 
     /** The same with the name apart. */
     static NodeEntry of(String name, String addresses, NodeRole role, Ports ports) {
-        var id = new NodeId(GoodName.checked(name, "a node"));
+        var id = new NodeId(NameRules.checked(name, "a node"));
         var paths = Stream.of(addresses.split(",", -1))
                 .map(each -> HostPort.parse(each.strip(), ports.heartbeats()))
                 .toList();

@@ -8,7 +8,7 @@
  * Interview, Questions                   asks for what the options do not say
  * OwnEntry, MachineAddresses             which node of the list this machine is
  * SettingsCheck, MachineCheck, StoreCheck, OtherNodes   look for problems before anything is written
- * PresentNode                            a configuration that is there already, and how it differs
+ * ExistingNode                            a configuration that is there already, and how it differs
  * NewFiles, ArkService                   write the files, and start the node
  * </pre>
  */

@@ -8,7 +8,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.resource.Resource;
-import io.genericark.shell.rehearsal.SwitchoverPlan;
+import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.render.Language;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the page asks for. Holds no rights of its own: the node sees the user who started this process. Thread-safe; blocks. */
 public final class PageApi {
-    private static final Duration LOOK_WITHIN = Duration.ofSeconds(3);
+    private static final Duration CHECK_WITHIN = Duration.ofSeconds(3);
     private static final Duration CHECKS_EVERY = Duration.ofSeconds(2);
     private static final int EVENTS = 60;
     private static final int OPERATIONS_READ = 200;
@@ -75,24 +75,24 @@ public final class PageApi {
 
     Overview overview() {
         var access = node.get();
-        var seen = access.within(LOOK_WITHIN).look();
-        var look =
+        var seen = access.within(CHECK_WITHIN).snapshot();
+        var snapshot =
                 seen.withChecks(checks.get(() -> checksElsewhere(access, seen)).orElse(Map.of()));
-        var events = look.state().events();
+        var events = snapshot.state().events();
         return new Overview(
-                StatusView.of(look),
+                StatusView.of(snapshot),
                 rights == Rights.AS_THE_USER && access.mayChange(),
-                look.state().timing().heartbeatMillis() * 5 / 2,
-                look.state().resources().values().stream()
+                snapshot.state().timing().heartbeatMillis() * 5 / 2,
+                snapshot.state().resources().values().stream()
                         .collect(Collectors.toMap(resource -> resource.tag().value(), this::parameters)),
                 events.subList(Math.max(0, events.size() - EVENTS), events.size()),
-                vips.diagrams(access, look),
+                vips.diagrams(access, snapshot),
                 demo.map(Demo::state).orElse(null));
     }
 
-    private static Map<Tag, Long> checksElsewhere(NodeAccess access, ClusterSnapshot look) {
+    private static Map<Tag, Long> checksElsewhere(NodeAccess access, ClusterSnapshot snapshot) {
         try {
-            return access.checksElsewhere(look);
+            return access.checksElsewhere(snapshot);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Map.of();
@@ -110,7 +110,7 @@ public final class PageApi {
 
     /** The latest operations of services, and the steps of this one; of the latest, if it is not among them. */
     History history(String id, long nowMillis) {
-        var access = node.get().within(LOOK_WITHIN);
+        var access = node.get().within(CHECK_WITHIN);
         var latest = access.history(new AdminRequest.Operations("", "", 0, OPERATIONS_READ)).operations().stream()
                 .filter(operation -> operation.kind() != OperationKind.CHANGE
                         && !operation.tags().isEmpty())
@@ -123,7 +123,7 @@ public final class PageApi {
                 .or(() -> latest.stream().findFirst())
                 .map(chosen -> Timeline.of(
                         access.operation(chosen.id()).operations().getLast(),
-                        access.look().state().events(),
+                        access.snapshot().state().events(),
                         nowMillis));
         return new History(
                 latest.stream()
@@ -133,7 +133,7 @@ public final class PageApi {
     }
 
     SwitchoverPlan plan(Tag tag, NodeId to) {
-        return commands.plan(node.get().within(LOOK_WITHIN).look(), tag, to);
+        return commands.plan(node.get().within(CHECK_WITHIN).snapshot(), tag, to);
     }
 
     Done act(PageAction action, String subject, Language language) {
@@ -143,7 +143,7 @@ public final class PageApi {
     Examined doctor() {
         var access = changing();
         return new Examined(
-                access.within(LOOK_WITHIN).look().report().node(),
+                access.within(CHECK_WITHIN).snapshot().report().node(),
                 access.examine(new AdminRequest.Examine(AdminRequest.Scope.ALL)).examinations());
     }
 

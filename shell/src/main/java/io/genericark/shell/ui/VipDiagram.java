@@ -4,9 +4,9 @@ import io.genericark.api.Traceable;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.crossregion.walk.PacketPath;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.Verdict;
-import io.genericark.crossregion.walk.Walk;
-import io.genericark.crossregion.walk.Way;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) 
             String vip,
             List<String> sources,
             String place,
-            Way.Direction direction,
+            PacketPath.Direction direction,
             List<Box> hops,
             String end,
             Result result,
@@ -51,30 +51,30 @@ record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) 
         return new VipDiagram(tag.value(), 0, problem, List.of());
     }
 
-    static List<Row> ofWalks(List<Walk> walks, NodeId owner) {
+    static List<Row> ofWalks(List<ReachabilityCheck> walks, NodeId owner) {
         return merged(walks.stream()
-                .flatMap(walk -> walk.ways().stream().map(way -> row(walk, way, owner)))
-                .filter(row -> row.direction() == Way.Direction.TO_VIP || row.result() == Result.LOST));
+                .flatMap(walk -> walk.ways().stream().map(path -> row(walk, path, owner)))
+                .filter(row -> row.direction() == PacketPath.Direction.TO_VIP || row.result() == Result.LOST));
     }
 
-    private static Row row(Walk walk, Way way, NodeId owner) {
-        var wrong = way.wrong().orElse(null);
-        var hops = way.hops().stream()
+    private static Row row(ReachabilityCheck walk, PacketPath path, NodeId owner) {
+        var wrong = path.wrong().orElse(null);
+        var hops = path.hops().stream()
                 .map(hop ->
                         new Box(hop.table().value(), hop.region(), hop.table().equals(wrong)))
                 .toList();
-        var verdict = way.verdict();
+        var verdict = path.verdict();
         var result = verdict.isFailure()
                 ? Result.LOST
                 : verdict.kind() == Verdict.Kind.ARRIVES ? Result.ARRIVES : Result.UNKNOWN;
-        var clients = way.source().blocks().isEmpty()
-                ? List.of(way.source().label())
-                : way.source().blocks().stream().map(Object::toString).toList();
+        var clients = path.source().blocks().isEmpty()
+                ? List.of(path.source().label())
+                : path.source().blocks().stream().map(Object::toString).toList();
         return new Row(
                 walk.vip().toString(),
                 clients,
-                way.source().place().region(),
-                way.direction(),
+                path.source().place().region(),
+                path.direction(),
                 hops,
                 owner.value(),
                 result,
@@ -103,7 +103,7 @@ record VipDiagram(String tag, long ageMillis, Message problem, List<Row> paths) 
                     vip,
                     List.of(trace.from()),
                     "",
-                    Way.Direction.TO_VIP,
+                    PacketPath.Direction.TO_VIP,
                     hops,
                     isElsewhere ? trace.hops().getLast().to() : owner.value(),
                     result,

@@ -43,32 +43,33 @@ final class VipObserver {
     }
 
     /** Does not block. */
-    synchronized List<VipDiagram> diagrams(NodeAccess node, ClusterSnapshot look) {
+    synchronized List<VipDiagram> diagrams(NodeAccess node, ClusterSnapshot snapshot) {
         var current = new HashSet<Situation>();
         var diagrams = new ArrayList<VipDiagram>();
-        var vips = look.state().resources().values().stream()
+        var vips = snapshot.state().resources().values().stream()
                 .filter(resource -> resource.wanted() && resource.parameters().containsKey(PARAMETER))
                 .limit(MOST)
                 .toList();
         for (var resource : vips) {
             var tag = resource.tag();
-            var placement = look.state().placementOf(tag);
+            var placement = snapshot.state().placementOf(tag);
             var owner = placement.owner();
-            if (owner == null || !look.stateOf(tag).inService()) {
+            if (owner == null || !snapshot.stateOf(tag).inService()) {
                 diagrams.add(VipDiagram.without(tag, Message.of("{} is not in service", tag)));
                 continue;
             }
-            var situation = new Situation(tag, placement.epoch(), look.state().statusOf(tag, owner));
+            var situation =
+                    new Situation(tag, placement.epoch(), snapshot.state().statusOf(tag, owner));
             current.add(situation);
             var seen = observations
                     .computeIfAbsent(situation, _ -> new Refreshed<>(time, EVERY))
-                    .get(() -> observe(node, look, resource, owner));
+                    .get(() -> observe(node, snapshot, resource, owner));
             if (seen.isEmpty()) {
                 diagrams.add(VipDiagram.without(tag, Message.of("Reading the route tables")));
             } else if (!seen.get().isEmpty()) {
                 diagrams.add(new VipDiagram(
                         tag.value(),
-                        look.millisSince(seen.get().atMillis()),
+                        snapshot.millisSince(seen.get().atMillis()),
                         seen.get().problem(),
                         seen.get().paths()));
             }
@@ -77,18 +78,20 @@ final class VipObserver {
         return diagrams;
     }
 
-    private Observation observe(NodeAccess node, ClusterSnapshot look, Resource resource, NodeId owner) {
+    private Observation observe(NodeAccess node, ClusterSnapshot snapshot, Resource resource, NodeId owner) {
         try {
-            var walks = commands.walks(node, look, resource.tag());
-            var paths =
-                    walks.isPresent() ? VipDiagram.ofWalks(walks.get(), owner) : traced(node, look, resource, owner);
+            var walks = commands.walks(node, snapshot, resource.tag());
+            var paths = walks.isPresent()
+                    ? VipDiagram.ofWalks(walks.get(), owner)
+                    : traced(node, snapshot, resource, owner);
             return new Observation(time.nowMillis(), Message.of(""), paths);
         } catch (CommandFailure e) {
             return new Observation(time.nowMillis(), e.message(), List.of());
         }
     }
 
-    private static List<VipDiagram.Row> traced(NodeAccess node, ClusterSnapshot look, Resource resource, NodeId owner) {
+    private static List<VipDiagram.Row> traced(
+            NodeAccess node, ClusterSnapshot snapshot, Resource resource, NodeId owner) {
         var seen = node.inspect(new AdminRequest.Inspect(resource.tag(), AdminRequest.Inspection.TRACE));
         if (!seen.outcome().equals("OK") && !seen.outcome().equals("UNSUPPORTED")) {
             throw new CommandFailure(Exit.FAILED, seen.reason());
@@ -96,7 +99,7 @@ final class VipObserver {
         return VipDiagram.ofTraces(
                 resource.parameters().getOrDefault(PARAMETER, ""),
                 seen.traces(),
-                look.report().node(),
+                snapshot.report().node(),
                 owner);
     }
 }

@@ -49,7 +49,7 @@ public record AlertsView(List<Destination> destinations, List<Letter> waiting, L
                     gets(each),
                     each.address(),
                     waiting.stream()
-                            .filter(letter -> letter.destination().equals(each.name()))
+                            .filter(entry -> entry.destination().equals(each.name()))
                             .count(),
                     attempts.reason(),
                     Math.max(0, attempts.dueMillis(now) - now)));
@@ -70,10 +70,10 @@ public record AlertsView(List<Destination> destinations, List<Letter> waiting, L
     /** The last ones, the newest first. */
     private static List<Letter> letters(Outbox outbox, Box box, long now) throws IOException {
         var rows = new ArrayList<Letter>();
-        for (var letter : outbox.list(box).reversed().stream().limit(SHOWN).toList()) {
-            outbox.read(letter, box)
+        for (var entry : outbox.list(box).reversed().stream().limit(SHOWN).toList()) {
+            outbox.read(entry, box)
                     .ifPresent(alert -> rows.add(new Letter(
-                            letter.destination(),
+                            entry.destination(),
                             alert.id(),
                             alert.line(),
                             Math.max(0, now - Math.max(alert.atMillis(), alert.endMillis())))));

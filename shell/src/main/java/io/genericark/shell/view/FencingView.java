@@ -18,36 +18,37 @@ public final class FencingView {
     private FencingView() {}
 
     /** One line for the status page; empty without fencing. */
-    static String line(ClusterSnapshot look) {
-        var fencing = look.state().fencing();
+    static String line(ClusterSnapshot snapshot) {
+        var fencing = snapshot.state().fencing();
         if (fencing == null) {
             return "";
         }
         var mode = fencing.settings().mode() == FencingMode.BEFORE ? "before" : "after";
-        return "fencing with " + fencing.settings().kit() + ", " + mode + " a takeover: " + readiness(look, fencing);
+        return "fencing with " + fencing.settings().kit() + ", " + mode + " a takeover: "
+                + readiness(snapshot, fencing);
     }
 
-    private static String readiness(ClusterSnapshot look, Fencing fencing) {
-        var unchecked = unchecked(look, fencing);
+    private static String readiness(ClusterSnapshot snapshot, Fencing fencing) {
+        var unchecked = unchecked(snapshot, fencing);
         if (!unchecked.isEmpty()) {
             return "not checked yet by " + Names.of(unchecked);
         }
-        return found(look, fencing).stream()
+        return found(snapshot, fencing).stream()
                 .max((one, other) -> one.severity().compareTo(other.severity()))
                 .map(worst -> worst.severity() == Severity.INFO ? worst.text().text() : "not ready, see below")
                 .orElse("ready");
     }
 
-    private static List<NodeId> unchecked(ClusterSnapshot look, Fencing fencing) {
-        return look.state().nodes().values().stream()
+    private static List<NodeId> unchecked(ClusterSnapshot snapshot, Fencing fencing) {
+        return snapshot.state().nodes().values().stream()
                 .filter(node -> Fences.mayFence(node) && fencing.check(node) == null)
                 .map(ClusterNode::id)
                 .toList();
     }
 
-    private static List<Problem> found(ClusterSnapshot look, Fencing fencing) {
+    private static List<Problem> found(ClusterSnapshot snapshot, Fencing fencing) {
         var found = new ArrayList<Problem>();
-        for (var node : look.state().nodes().values()) {
+        for (var node : snapshot.state().nodes().values()) {
             var check = fencing.check(node);
             if (check != null && node.presence().mayAct()) {
                 check.problems().forEach(each -> found.add(new Problem(node.id().value(), each)));
@@ -57,33 +58,33 @@ public final class FencingView {
     }
 
     /** What keeps nodes from shutting others down, and lost nodes that are not off yet although nothing waits for them. */
-    static List<Problem> problems(ClusterSnapshot look) {
-        var fencing = look.state().fencing();
+    static List<Problem> problems(ClusterSnapshot snapshot) {
+        var fencing = snapshot.state().fencing();
         if (fencing == null) {
             return List.of();
         }
         var problems = new ArrayList<Problem>();
         fencing.fences().forEach((id, fence) -> {
-            var node = look.state().nodes().get(id);
+            var node = snapshot.state().nodes().get(id);
             if (fence.state() == Fence.State.NEEDED
                     && node != null
                     && node.leftovers().isEmpty()) {
                 problems.add(Problem.warning(
                         id.value(),
-                        Message.of("{} is lost and not yet confirmed off: {}", id, progress(look, fence)),
+                        Message.of("{} is lost and not yet confirmed off: {}", id, progress(snapshot, fence)),
                         next(id)));
             }
         });
-        found(look, fencing).stream()
+        found(snapshot, fencing).stream()
                 .filter(each -> each.severity() != Severity.INFO)
                 .forEach(problems::add);
         return problems;
     }
 
     /** The hierarchy waits for a lost node to be off; empty when it does not. */
-    static Optional<Problem> waiting(ClusterSnapshot look, Hierarchy hierarchy) {
-        var fencing = look.state().fencing();
-        var node = Fences.awaited(look.state(), hierarchy);
+    static Optional<Problem> waiting(ClusterSnapshot snapshot, Hierarchy hierarchy) {
+        var fencing = snapshot.state().fencing();
+        var node = Fences.awaited(snapshot.state(), hierarchy);
         if (node == null || fencing == null) {
             return Optional.empty();
         }
@@ -94,16 +95,16 @@ public final class FencingView {
                         "{} waits until {} is confirmed off{}",
                         hierarchy.name(),
                         node.id(),
-                        fence == null ? "" : Message.of(": {}", progress(look, fence))),
+                        fence == null ? "" : Message.of(": {}", progress(snapshot, fence))),
                 next(node.id())));
     }
 
-    private static String progress(ClusterSnapshot look, Fence fence) {
+    private static String progress(ClusterSnapshot snapshot, Fence fence) {
         var parts = new ArrayList<String>();
         var attempt = fence.attempt();
         if (attempt != null) {
-            parts.add(attempt.by() + " is shutting it down, " + DurationText.text(look.millisSince(fence.sinceMillis()))
-                    + " after the loss");
+            parts.add(attempt.by() + " is shutting it down, "
+                    + DurationText.text(snapshot.millisSince(fence.sinceMillis())) + " after the loss");
         }
         fence.problems().forEach((by, why) -> parts.add(by + " has tried: " + why));
         return parts.isEmpty() ? "no node has begun to shut it down" : String.join("; ", parts);
@@ -114,20 +115,20 @@ public final class FencingView {
     }
 
     /** Until every node has checked whether it could shut the others down. */
-    public static Progress checked(ClusterSnapshot look) {
-        var fencing = look.state().fencing();
+    public static Progress checked(ClusterSnapshot snapshot) {
+        var fencing = snapshot.state().fencing();
         if (fencing == null) {
             return new Progress.Done("fencing is off: lost nodes are not shut down");
         }
-        if (!unchecked(look, fencing).isEmpty()) {
-            return new Progress.Going(line(look));
+        if (!unchecked(snapshot, fencing).isEmpty()) {
+            return new Progress.Going(line(snapshot));
         }
-        var problems = found(look, fencing).stream()
+        var problems = found(snapshot, fencing).stream()
                 .filter(each -> each.severity() != Severity.INFO)
                 .map(Problem::sentence)
                 .toList();
         return problems.isEmpty()
-                ? new Progress.Done(line(look))
+                ? new Progress.Done(line(snapshot))
                 : new Progress.Failed(Message.of("fencing is set, but not ready: {}", String.join("\n", problems)));
     }
 }

@@ -42,8 +42,8 @@ public record HierarchyRow(
         blocked = new TreeMap<>(blocked);
     }
 
-    static HierarchyRow of(ClusterSnapshot look, Hierarchy hierarchy) {
-        var state = look.state();
+    static HierarchyRow of(ClusterSnapshot snapshot, Hierarchy hierarchy) {
+        var state = snapshot.state();
         var placement = state.placementOf(hierarchy.key());
         var failedOn = new TreeMap<String, String>();
         placement.failedOn().forEach((node, why) -> failedOn.put(node.value(), why.text()));
@@ -57,13 +57,13 @@ public record HierarchyRow(
                 Objects.toString(placement.next(), ""),
                 placement.epoch(),
                 state.anyWanted(hierarchy) ? "IN_SERVICE" : "OUT_OF_SERVICE",
-                look.inService(hierarchy, placement),
+                snapshot.inService(hierarchy, placement),
                 placement.cause(),
-                look.millisSince(placement.sinceMillis()),
+                snapshot.millisSince(placement.sinceMillis()),
                 failedOn,
                 placement.retries(),
-                look.millisToRetry(hierarchy),
-                ReleaseProblems.awaited(look, hierarchy.key()),
+                snapshot.millisToRetry(hierarchy),
+                ReleaseProblems.awaited(snapshot, hierarchy.key()),
                 blocked);
     }
 }

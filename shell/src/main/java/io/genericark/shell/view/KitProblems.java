@@ -20,22 +20,22 @@ public final class KitProblems {
 
     private KitProblems() {}
 
-    public static List<Problem> of(ClusterSnapshot look) {
+    public static List<Problem> of(ClusterSnapshot snapshot) {
         var found = new ArrayList<Problem>();
-        for (var node : look.state().nodes().values()) {
+        for (var node : snapshot.state().nodes().values()) {
             if (node.presence() == MembershipState.JOINED) {
-                fits(look, node, found);
-                look.state().kits().pushed().values().forEach(kit -> taken(look, node, kit, found));
+                fits(snapshot, node, found);
+                snapshot.state().kits().pushed().values().forEach(kit -> taken(snapshot, node, kit, found));
             }
         }
         return found;
     }
 
     /** One problem for each kit that does not fit, whichever resources use it. */
-    private static void fits(ClusterSnapshot look, ClusterNode node, List<Problem> into) {
+    private static void fits(ClusterSnapshot snapshot, ClusterNode node, List<Problem> into) {
         Map<KitCompatibility, List<Tag>> unfit = new LinkedHashMap<>();
-        for (var resource : look.state().resources().values()) {
-            var fit = KitCompatibility.of(look.state(), resource.tag(), node.id());
+        for (var resource : snapshot.state().resources().values()) {
+            var fit = KitCompatibility.of(snapshot.state(), resource.tag(), node.id());
             if (resource.priorities().containsKey(node.id()) && fit.fit() != KitCompatibility.Fit.FITS) {
                 unfit.computeIfAbsent(fit, f -> new ArrayList<>()).add(resource.tag());
             }
@@ -43,12 +43,12 @@ public final class KitProblems {
         unfit.forEach((fit, tags) -> into.add(Problem.warning(
                 node.id().value(),
                 Message.of("{}: {}{}", node.id(), fit.text(), consequence(fit, tags)),
-                next(look, fit))));
+                next(snapshot, fit))));
     }
 
     /** How to fix it: jars are installed, scripts are pushed. Both when the answering node does not have the kit. */
-    static Message next(ClusterSnapshot look, KitCompatibility fit) {
-        var source = look.kitSources().get(fit.kit());
+    static Message next(ClusterSnapshot snapshot, KitCompatibility fit) {
+        var source = snapshot.kitSources().get(fit.kit());
         return source == null ? fit.remedy() : PluginFiles.isArchive(source) ? fit.install() : fit.push();
     }
 
@@ -60,8 +60,8 @@ public final class KitProblems {
                 Names.of(tags));
     }
 
-    private static void taken(ClusterSnapshot look, ClusterNode node, PushedKit kit, List<Problem> into) {
-        if (isWaitedFor(look, node.id(), kit) && look.millisSince(kit.atMillis()) > WRITES_WITHIN_MILLIS) {
+    private static void taken(ClusterSnapshot snapshot, ClusterNode node, PushedKit kit, List<Problem> into) {
+        if (isWaitedFor(snapshot, node.id(), kit) && snapshot.millisSince(kit.atMillis()) > WRITES_WITHIN_MILLIS) {
             into.add(Problem.warning(
                     node.id().value(),
                     Message.of(
@@ -74,12 +74,12 @@ public final class KitProblems {
     }
 
     /** True when the node has joined, is a target of this push, and has not reported it as written. */
-    static boolean isWaitedFor(ClusterSnapshot look, NodeId id, PushedKit kit) {
-        var node = look.state().nodes().get(id);
+    static boolean isWaitedFor(ClusterSnapshot snapshot, NodeId id, PushedKit kit) {
+        var node = snapshot.state().nodes().get(id);
         if (node == null || node.presence() != MembershipState.JOINED || !kit.isFor(id)) {
             return false;
         }
-        var report = look.state().kits().reported(id, node.incarnation());
+        var report = snapshot.state().kits().reported(id, node.incarnation());
         return report == null || report.taken().getOrDefault(kit.name(), 0L) < kit.number();
     }
 }

@@ -46,59 +46,64 @@ public record KitRow(String kit, List<String> resources, long push, List<Place> 
     }
 
     /** Every kit that a node has reported, that a resource names, or that was pushed. */
-    public static List<KitRow> all(ClusterSnapshot look) {
-        var names = new TreeSet<String>(look.state().kits().pushed().keySet());
-        look.state()
+    public static List<KitRow> all(ClusterSnapshot snapshot) {
+        var names = new TreeSet<String>(snapshot.state().kits().pushed().keySet());
+        snapshot.state()
                 .kits()
                 .onNodes()
                 .values()
                 .forEach(n -> names.addAll(n.report().kits().keySet()));
-        return names.stream().map(name -> of(look, name)).toList();
+        return names.stream().map(name -> of(snapshot, name)).toList();
     }
 
     /** One kit, even if no node has it. */
-    public static KitRow of(ClusterSnapshot look, String name) {
+    public static KitRow of(ClusterSnapshot snapshot, String name) {
         var users = new TreeSet<Tag>();
-        look.state().resources().values().forEach(r -> {
+        snapshot.state().resources().values().forEach(r -> {
             if (KitCompatibility.bare(r.kit()).equals(name)) {
                 users.add(r.tag());
             }
         });
-        var reference = reference(look, name, users);
+        var reference = reference(snapshot, name, users);
         var places = new ArrayList<Place>();
-        look.state().nodes().values().forEach(n -> places.add(place(look, name, users, reference, n)));
-        var pushed = look.state().kits().pushed().get(name);
+        snapshot.state().nodes().values().forEach(n -> places.add(place(snapshot, name, users, reference, n)));
+        var pushed = snapshot.state().kits().pushed().get(name);
         return new KitRow(name, users.stream().map(Tag::value).toList(), pushed == null ? 0 : pushed.number(), places);
     }
 
     private static Place place(
-            ClusterSnapshot look, String name, SortedSet<Tag> users, Optional<KitVersion> reference, ClusterNode node) {
-        var report = look.state().kits().reported(node.id(), node.incarnation());
+            ClusterSnapshot snapshot,
+            String name,
+            SortedSet<Tag> users,
+            Optional<KitVersion> reference,
+            ClusterNode node) {
+        var report = snapshot.state().kits().reported(node.id(), node.incarnation());
         if (report == null || name.indexOf(':') >= 0) {
             return new Place(node.id().value(), "unknown", "", "");
         }
         var there = report.kits().get(name);
         if (there == null) {
-            var needed = users.stream().anyMatch(t -> isExtended(look, t, node.id()));
+            var needed = users.stream().anyMatch(t -> isExtended(snapshot, t, node.id()));
             return new Place(node.id().value(), needed ? "missing" : "none", "", "");
         }
         var differs = reference.filter(there::differsFrom).isPresent();
         return new Place(node.id().value(), differs ? "differs" : "same", there.version(), there.hash());
     }
 
-    private static boolean isExtended(ClusterSnapshot look, Tag tag, NodeId node) {
-        return Objects.requireNonNull(look.state().resources().get(tag))
+    private static boolean isExtended(ClusterSnapshot snapshot, Tag tag, NodeId node) {
+        return Objects.requireNonNull(snapshot.state().resources().get(tag))
                 .priorities()
                 .containsKey(node);
     }
 
     /** The version in service; else the version that most nodes have. */
-    private static Optional<KitVersion> reference(ClusterSnapshot look, String name, SortedSet<Tag> users) {
+    private static Optional<KitVersion> reference(ClusterSnapshot snapshot, String name, SortedSet<Tag> users) {
         var served = users.stream()
-                .flatMap(t -> Optional.ofNullable(look.state().kits().served().get(t)).stream())
+                .flatMap(t ->
+                        Optional.ofNullable(snapshot.state().kits().served().get(t)).stream())
                 .map(KitInService::kit)
                 .findFirst();
-        return served.or(() -> mostOften(look.state().kits().onNodes().values().stream()
+        return served.or(() -> mostOften(snapshot.state().kits().onNodes().values().stream()
                 .flatMap(n -> Optional.ofNullable(n.report().kits().get(name)).stream())
                 .toList()));
     }

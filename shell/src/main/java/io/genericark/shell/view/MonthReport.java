@@ -49,28 +49,28 @@ public record MonthReport(
     public record Rehearsals(String node, int days, int daysWorse, int daysFailing) {}
 
     public static MonthReport of(
-            ClusterSnapshot look,
+            ClusterSnapshot snapshot,
             YearMonth month,
             ZoneId zone,
             List<Operation> operations,
             Map<NodeId, List<RehearsalDay>> days,
             List<Message> caveats) {
         var from = begin(month, zone);
-        var until = Math.min(begin(month.plusMonths(1), zone), look.nowMillis());
+        var until = Math.min(begin(month.plusMonths(1), zone), snapshot.nowMillis());
         var interruptions = operations.stream()
                 .filter(operation -> isUnplanned(operation.kind(), operation.by()) || isPlanned(operation.kind()))
-                .map(operation -> OperationRow.of(operation, look.nowMillis()))
+                .map(operation -> OperationRow.of(operation, snapshot.nowMillis()))
                 .filter(row -> row.atMillis() < until && row.atMillis() + row.tookMillis() >= from)
                 .sorted(Comparator.comparingLong(OperationRow::atMillis))
                 .toList();
         var byService = new TreeMap<String, List<OperationRow>>();
-        Hierarchies.all(look.state())
+        Hierarchies.all(snapshot.state())
                 .forEach(hierarchy -> byService.put(hierarchy.name().value(), new ArrayList<>()));
         interruptions.forEach(row -> byService
-                .computeIfAbsent(service(look.state(), row), _ -> new ArrayList<>())
+                .computeIfAbsent(service(snapshot.state(), row), _ -> new ArrayList<>())
                 .add(row));
         return new MonthReport(
-                look.state().cluster(),
+                snapshot.state().cluster(),
                 month.toString(),
                 from,
                 until,

@@ -11,12 +11,12 @@ public final class NodeChangeView {
     private NodeChangeView() {}
 
     /** Until the new node has joined, and the one that it replaces is removed. */
-    public static Progress added(ClusterSnapshot look, NodeId node) {
-        var change = look.state().reconfiguration().nodes();
-        var known = look.state().nodes().get(node);
+    public static Progress added(ClusterSnapshot snapshot, NodeId node) {
+        var change = snapshot.state().reconfiguration().nodes();
+        var known = snapshot.state().nodes().get(node);
         var joined = known != null && known.presence() == MembershipState.JOINED;
         if (change != null && (joined || node.equals(change.adding()))) {
-            return new Progress.Going(text(look, change));
+            return new Progress.Going(text(snapshot, change));
         }
         return joined
                 ? new Progress.Done(Message.of(
@@ -29,19 +29,19 @@ public final class NodeChangeView {
     }
 
     /** Until the node is removed. */
-    public static Progress removed(ClusterSnapshot look, NodeId node) {
-        var change = look.state().reconfiguration().nodes();
+    public static Progress removed(ClusterSnapshot snapshot, NodeId node) {
+        var change = snapshot.state().reconfiguration().nodes();
         if (change != null && node.equals(change.removing())) {
-            return new Progress.Going(text(look, change));
+            return new Progress.Going(text(snapshot, change));
         }
-        return look.state().nodes().containsKey(node)
+        return snapshot.state().nodes().containsKey(node)
                 ? new Progress.Failed(
                         Message.of("{} stays in the cluster: another command has undone this. Next: ark events", node))
                 : new Progress.Done(Message.of("{} is not in the cluster any more", node));
     }
 
-    private static Message text(ClusterSnapshot look, NodeChange change) {
-        return switch (change.next(look.state())) {
+    private static Message text(ClusterSnapshot snapshot, NodeChange change) {
+        return switch (change.next(snapshot.state())) {
             case ADD -> Message.of("{} is being added and must run to receive the log", change.adding());
             case JOIN -> Message.of("{} has the log and is about to join", change.adding());
             case STOP ->
@@ -51,17 +51,17 @@ public final class NodeChangeView {
     }
 
     /** A change that is not finished, with the commands that finish or undo it. */
-    static List<Problem> unfinished(ClusterSnapshot look) {
-        var change = look.state().reconfiguration().nodes();
+    static List<Problem> unfinished(ClusterSnapshot snapshot) {
+        var change = snapshot.state().reconfiguration().nodes();
         if (change == null) {
             return List.of();
         }
-        var step = change.next(look.state());
+        var step = change.next(snapshot.state());
         var adds = step == NodeChange.Step.ADD || step == NodeChange.Step.JOIN;
         var node = adds ? change.adding() : change.removing();
         return List.of(Problem.warning(
                 String.valueOf(node),
-                text(look, change),
+                text(snapshot, change),
                 adds
                         ? Message.of("start ark agent on {}; to undo it: ark node remove {}", node, node)
                         : Message.of("ark events -f; to undo it: ark node add {}", node)));

@@ -42,9 +42,9 @@ public record NodeRow(
         inService = List.copyOf(inService);
     }
 
-    static NodeRow of(ClusterSnapshot look, ClusterNode node) {
-        var self = node.id().equals(look.report().node());
-        var peer = look.peer(node.id());
+    static NodeRow of(ClusterSnapshot snapshot, ClusterNode node) {
+        var self = node.id().equals(snapshot.report().node());
+        var peer = snapshot.peer(node.id());
         return new NodeRow(
                 node.id().value(),
                 word(node),
@@ -57,21 +57,21 @@ public record NodeRow(
                 peer.map(NodeReport.PeerReport::pathsUp).orElse(0),
                 peer.map(NodeReport.PeerReport::paths).orElse(0),
                 peer.map(NodeReport.PeerReport::roundTripMillis).orElse(-1.0),
-                owned(look, node),
+                owned(snapshot, node),
                 self
-                        ? look.report().version()
+                        ? snapshot.report().version()
                         : peer.map(NodeReport.PeerReport::version).orElse(""),
-                look.state().policies().rules().siteOf(node.id()));
+                snapshot.state().policies().rules().siteOf(node.id()));
     }
 
-    private static List<String> owned(ClusterSnapshot look, ClusterNode node) {
-        return Hierarchies.all(look.state()).stream()
+    private static List<String> owned(ClusterSnapshot snapshot, ClusterNode node) {
+        return Hierarchies.all(snapshot.state()).stream()
                 .filter(hierarchy -> {
-                    var placement = look.state().placementOf(hierarchy.key());
+                    var placement = snapshot.state().placementOf(hierarchy.key());
                     var isThere = UnprotectedServices.isOn(placement, node.id())
                             || (placement.phase() == Phase.PLACED
                                     && placement.isOwnedBy(node.id(), node.incarnation()));
-                    return isThere && look.inService(hierarchy, placement);
+                    return isThere && snapshot.inService(hierarchy, placement);
                 })
                 .map(hierarchy -> hierarchy.name().value())
                 .toList();
@@ -91,12 +91,13 @@ public record NodeRow(
     }
 
     /** Its state with the cause, and for how long. */
-    Message presenceText(ClusterSnapshot look) {
-        var known = look.state().nodes().get(new NodeId(node));
+    Message presenceText(ClusterSnapshot snapshot) {
+        var known = snapshot.state().nodes().get(new NodeId(node));
         var is = state.equals("lost") ? Message.of("{} is lost", node) : Message.of("{} is {}", node, state);
         return known == null || known.cause().text().isEmpty()
                 ? is
-                : Message.of("{}: {} ({})", is, known.cause(), DurationText.ago(look.millisSince(known.sinceMillis())));
+                : Message.of(
+                        "{}: {} ({})", is, known.cause(), DurationText.ago(snapshot.millisSince(known.sinceMillis())));
     }
 
     /** True when the node has joined and is not suspected; it may be in standby or maintenance. */

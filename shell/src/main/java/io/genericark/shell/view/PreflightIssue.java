@@ -12,9 +12,9 @@ import java.util.List;
 public record PreflightIssue(Tag tag, NodeId node, Diagnostic problem) {
 
     /** All issues that the cluster knows, by resource and node. */
-    public static List<PreflightIssue> of(ClusterSnapshot look) {
+    public static List<PreflightIssue> of(ClusterSnapshot snapshot) {
         var all = new ArrayList<PreflightIssue>();
-        look.state()
+        snapshot.state()
                 .preflights()
                 .problems()
                 .forEach((tag, nodes) -> nodes.forEach(

@@ -19,41 +19,44 @@ import java.util.stream.Collectors;
 
 /** Finds what is wrong, worst first: quorum, nodes, unfinished changes, hierarchies, resources, data, preflights, kits, communication paths. */
 final class Problems {
-    private final ClusterSnapshot look;
+    private final ClusterSnapshot snapshot;
     private final List<Problem> found = new ArrayList<>();
 
-    private Problems(ClusterSnapshot look) {
-        this.look = look;
+    private Problems(ClusterSnapshot snapshot) {
+        this.snapshot = snapshot;
     }
 
     static List<Problem> of(
-            ClusterSnapshot look, List<NodeRow> nodes, List<HierarchyRow> hierarchies, List<ResourceRow> resources) {
-        var problems = new Problems(look);
+            ClusterSnapshot snapshot,
+            List<NodeRow> nodes,
+            List<HierarchyRow> hierarchies,
+            List<ResourceRow> resources) {
+        var problems = new Problems(snapshot);
         problems.quorum();
         nodes.forEach(problems::node);
-        problems.found.addAll(ReconfigurationView.unfinished(look));
-        problems.found.addAll(NodeChangeView.unfinished(look));
-        problems.found.addAll(FencingView.problems(look));
+        problems.found.addAll(ReconfigurationView.unfinished(snapshot));
+        problems.found.addAll(NodeChangeView.unfinished(snapshot));
+        problems.found.addAll(FencingView.problems(snapshot));
         problems.machines();
         hierarchies.forEach(problems::hierarchy);
         resources.forEach(problems::resource);
-        problems.found.addAll(DataView.problems(look.state()));
-        PreflightIssue.of(look).forEach(a -> problems.found.add(a.toProblem()));
-        problems.found.addAll(KitProblems.of(look));
+        problems.found.addAll(DataView.problems(snapshot.state()));
+        PreflightIssue.of(snapshot).forEach(a -> problems.found.add(a.toProblem()));
+        problems.found.addAll(KitProblems.of(snapshot));
         nodes.forEach(problems::paths);
         return problems.found;
     }
 
     private void quorum() {
-        if (!look.hasQuorum() && look.state().isFormed()) {
-            error(look.report().node().value(), QuorumView.of(look).problem(), Message.of("ark quorum status"));
+        if (!snapshot.hasQuorum() && snapshot.state().isFormed()) {
+            error(snapshot.report().node().value(), QuorumView.of(snapshot).problem(), Message.of("ark quorum status"));
         }
     }
 
     private void node(NodeRow node) {
         var why = Message.of("ark why {}", node.node());
         switch (node.state()) {
-            case "lost" -> error(node.node(), node.presenceText(look), why);
+            case "lost" -> error(node.node(), node.presenceText(snapshot), why);
             case "absent" -> absent(node);
             case "stopped" ->
                 warning(node.node(), Message.of("{} was stopped", node.node()), Message.of("start ark agent on it"));
@@ -71,12 +74,12 @@ final class Problems {
                 // online, or in standby or maintenance on request
             }
         }
-        found.addAll(ReleaseProblems.left(look, new NodeId(node.node())));
+        found.addAll(ReleaseProblems.left(snapshot, new NodeId(node.node())));
     }
 
     /** An agent that reports why it cannot join is already running. */
     private void absent(NodeRow node) {
-        var known = look.state().nodes().get(new NodeId(node.node()));
+        var known = snapshot.state().nodes().get(new NodeId(node.node()));
         if (known == null || known.problems().isEmpty()) {
             warning(node.node(), Message.of("{} has not joined yet", node.node()), Message.of("start ark agent on it"));
         }
@@ -84,9 +87,9 @@ final class Problems {
 
     /** Problems that nodes found on their machines. The answering node may not have been able to report its own. */
     private void machines() {
-        var self = look.report().node();
-        look.report().problems().forEach(p -> machine(self, p));
-        for (var node : look.state().nodes().values()) {
+        var self = snapshot.report().node();
+        snapshot.report().problems().forEach(p -> machine(self, p));
+        for (var node : snapshot.state().nodes().values()) {
             if (!node.id().equals(self)) {
                 node.problems().forEach(p -> machine(node.id(), p));
             }
@@ -102,7 +105,7 @@ final class Problems {
     private void hierarchy(HierarchyRow hierarchy) {
         var why = Message.of("ark why {}", hierarchy.name());
         if (hierarchy.wanted().equals("IN_SERVICE") && hierarchy.phase().equals(Phase.OUT.name())) {
-            var waiting = FencingView.waiting(look, Hierarchies.of(look.state(), new Tag(hierarchy.name())));
+            var waiting = FencingView.waiting(snapshot, Hierarchies.of(snapshot.state(), new Tag(hierarchy.name())));
             if (waiting.isPresent()) {
                 found.add(waiting.get());
                 return;
@@ -113,7 +116,7 @@ final class Problems {
                     next(hierarchy));
         } else if (hierarchy.phase().equals(Phase.UNPROTECTED.name())) {
             var name = new Tag(hierarchy.name());
-            found.add(UnprotectedProblem.of(look, look.state().placementOf(name), name));
+            found.add(UnprotectedProblem.of(snapshot, snapshot.state().placementOf(name), name));
         } else if (!hierarchy.blocked().isEmpty()) {
             hierarchy
                     .blocked()
@@ -153,12 +156,12 @@ final class Problems {
 
     /** Such a resource is a problem of its own. */
     private boolean isAnyUnknown(HierarchyRow hierarchy) {
-        return hierarchy.members().stream().anyMatch(tag -> look.stateOf(new Tag(tag)) == ResourceState.ILLSTATE);
+        return hierarchy.members().stream().anyMatch(tag -> snapshot.stateOf(new Tag(tag)) == ResourceState.ILLSTATE);
     }
 
     private Message nowhere(HierarchyRow hierarchy) {
         var onRequest = onRequest(hierarchy);
-        if (FailoverQuestions.isOpen(look.state(), of(hierarchy))) {
+        if (FailoverQuestions.isOpen(snapshot.state(), of(hierarchy))) {
             return question(
                     hierarchy, onRequest.map(to -> Message.of(to.value())).orElse(Message.of("another node")));
         }
@@ -178,18 +181,18 @@ final class Problems {
 
     private Message question(HierarchyRow hierarchy, Message to) {
         var question = Message.of("{}. May it fail over to {}?", hierarchy.cause(), to);
-        var otherwise = FailoverLimits.policy(look.state(), of(hierarchy)).unanswered() == FailoverAnswer.APPROVE
+        var otherwise = FailoverLimits.policy(snapshot.state(), of(hierarchy)).unanswered() == FailoverAnswer.APPROVE
                 ? "{} Without an answer, it fails over {}"
                 : "{} Without an answer, it stays as it is {}";
-        return look.countdown(new Tag(hierarchy.name()))
-                .map(left -> Message.of(otherwise, question, DurationText.in(look.millisLeft(left))))
+        return snapshot.countdown(new Tag(hierarchy.name()))
+                .map(left -> Message.of(otherwise, question, DurationText.in(snapshot.millisLeft(left))))
                 .orElse(question);
     }
 
     /** After a fix, {@code clear} retries at once. */
     private Message next(HierarchyRow hierarchy) {
         var onRequest = onRequest(hierarchy);
-        if (FailoverQuestions.isOpen(look.state(), of(hierarchy))) {
+        if (FailoverQuestions.isOpen(snapshot.state(), of(hierarchy))) {
             return FailoverQuestions.next(of(hierarchy));
         }
         if (onRequest.isPresent()) {
@@ -201,11 +204,11 @@ final class Problems {
 
     /** The node to which the hierarchy would move if its policy allowed that. */
     private Optional<NodeId> onRequest(HierarchyRow hierarchy) {
-        return FailoverLimits.onRequest(look.state(), of(hierarchy));
+        return FailoverLimits.onRequest(snapshot.state(), of(hierarchy));
     }
 
     private Hierarchy of(HierarchyRow hierarchy) {
-        return Hierarchies.of(look.state(), new Tag(hierarchy.name()));
+        return Hierarchies.of(snapshot.state(), new Tag(hierarchy.name()));
     }
 
     private static String reasons(HierarchyRow hierarchy) {
@@ -216,21 +219,25 @@ final class Problems {
 
     private Message obstacles(HierarchyRow hierarchy) {
         var affected = of(hierarchy);
-        return Message.joined(look.state().nodes().keySet().stream()
+        return Message.joined(snapshot.state().nodes().keySet().stream()
                 .map(n -> obstacle(affected, n))
                 .flatMap(Optional::stream)
                 .toList());
     }
 
     private Optional<Message> obstacle(Hierarchy hierarchy, NodeId node) {
-        return Optional.ofNullable(Candidates.obstacle(look.state(), hierarchy, node))
+        return Optional.ofNullable(Candidates.obstacle(snapshot.state(), hierarchy, node))
                 .map(why -> Message.of("{}: {}", node, why));
     }
 
     private void resource(ResourceRow resource) {
         var tag = resource.tag();
         if (resource.on().isEmpty()
-                || look.state().placementOf(new Tag(tag)).release().blocked().containsKey(new Tag(tag))) {
+                || snapshot.state()
+                        .placementOf(new Tag(tag))
+                        .release()
+                        .blocked()
+                        .containsKey(new Tag(tag))) {
             return;
         }
         var where = resource.note().isEmpty()
@@ -253,7 +260,7 @@ final class Problems {
 
     private void paths(NodeRow node) {
         // without quorum the first problem already names the nodes that are not heard
-        var said = !look.hasQuorum() && node.pathsUp() == 0;
+        var said = !snapshot.hasQuorum() && node.pathsUp() == 0;
         if (!said && node.isThere() && node.pathsUp() < node.paths()) {
             warning(
                     node.node(),

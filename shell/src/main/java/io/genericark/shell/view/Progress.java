@@ -41,9 +41,9 @@ public sealed interface Progress {
     }
 
     /** Until the resource and what it needs are in service, on a given node or on any. */
-    static Progress toService(ClusterSnapshot look, Tag tag, @Nullable NodeId on) {
-        var state = look.state();
-        if (!look.isWanted(tag)) {
+    static Progress toService(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on) {
+        var state = snapshot.state();
+        if (!snapshot.isWanted(tag)) {
             return new Failed(Message.of("{} was removed by another command. Next: ark events", tag));
         }
         var members = Hierarchies.withDescendants(state, tag);
@@ -51,7 +51,7 @@ public sealed interface Progress {
         var name = Hierarchies.of(state, tag).name();
         return switch (placement.phase()) {
             case OUT -> {
-                var waiting = FencingView.waiting(look, Hierarchies.of(state, tag));
+                var waiting = FencingView.waiting(snapshot, Hierarchies.of(state, tag));
                 yield waiting.isPresent()
                         ? new Going(waiting.get().message())
                         : new Failed(Message.of(
@@ -64,26 +64,26 @@ public sealed interface Progress {
                                 tag));
             }
             case RELEASING -> {
-                var blocked = ReleaseProblems.blocked(look, tag);
+                var blocked = ReleaseProblems.blocked(snapshot, tag);
                 yield blocked.isPresent()
                         ? new Failed(blocked.get().message())
                         : new Going(Message.of("{} is being removed on {}", name, placement.owner()));
             }
             case UNPROTECTED ->
-                new Failed(UnprotectedProblem.of(look, placement, name).message());
-            case PLACED -> placed(look, tag, on, members);
+                new Failed(UnprotectedProblem.of(snapshot, placement, name).message());
+            case PLACED -> placed(snapshot, tag, on, members);
         };
     }
 
-    private static Progress placed(ClusterSnapshot look, Tag tag, @Nullable NodeId on, SortedSet<Tag> members) {
-        var owner = look.state().placementOf(tag).owner();
-        var awaited = ReleaseProblems.awaited(look, tag);
+    private static Progress placed(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on, SortedSet<Tag> members) {
+        var owner = snapshot.state().placementOf(tag).owner();
+        var awaited = ReleaseProblems.awaited(snapshot, tag);
         if (!awaited.isEmpty()) {
             return new Going(awaited);
         }
-        var waiting = Hierarchies.of(look.state(), tag).restoreOrder().stream()
+        var waiting = Hierarchies.of(snapshot.state(), tag).restoreOrder().stream()
                 .filter(members::contains)
-                .filter(t -> !look.stateOf(t).inService())
+                .filter(t -> !snapshot.stateOf(t).inService())
                 .toList();
         if (!waiting.isEmpty()) {
             return new Going(Message.of(
@@ -100,28 +100,28 @@ public sealed interface Progress {
                     tag,
                     owner,
                     on,
-                    look.state().placementOf(tag).cause(),
+                    snapshot.state().placementOf(tag).cause(),
                     tag));
         }
         return new Done(Message.of("{} is in service on {}", tag, owner));
     }
 
     /** Until the resource and what needs it are out of service. */
-    static Progress outOfService(ClusterSnapshot look, Tag tag) {
-        var state = look.state();
+    static Progress outOfService(ClusterSnapshot snapshot, Tag tag) {
+        var state = snapshot.state();
         var placement = state.placementOf(tag);
-        if (look.isWanted(tag)) {
+        if (snapshot.isWanted(tag)) {
             return new Failed(Message.of("{} was restored by another command. Next: ark events", tag));
         }
         var left = Hierarchies.withAncestors(state, tag).stream()
-                .filter(t -> look.stateOf(t).inService())
+                .filter(t -> snapshot.stateOf(t).inService())
                 .toList();
-        var blocked = ReleaseProblems.blocked(look, tag);
+        var blocked = ReleaseProblems.blocked(snapshot, tag);
         if (blocked.isPresent()) {
             return new Failed(blocked.get().message());
         }
         if (placement.phase() == Phase.UNPROTECTED) {
-            return new Failed(UnprotectedProblem.of(look, placement, tag).message());
+            return new Failed(UnprotectedProblem.of(snapshot, placement, tag).message());
         }
         if (!left.isEmpty() || placement.phase() == Phase.RELEASING) {
             return new Going(Message.of(
@@ -134,20 +134,22 @@ public sealed interface Progress {
     }
 
     /** Until all joined nodes have written a pushed kit; the others write it when they join. */
-    static Progress pushed(ClusterSnapshot look, String name) {
-        var kit = look.state().kits().pushed().get(name);
+    static Progress pushed(ClusterSnapshot snapshot, String name) {
+        var kit = snapshot.state().kits().pushed().get(name);
         if (kit == null) {
             return new Failed(
                     Message.of("kit {} is no longer pushed: another command stopped it. Next: ark events", name));
         }
-        var all = look.state().nodes().keySet().stream().filter(kit::isFor).toList();
-        var waitedFor =
-                all.stream().filter(n -> KitProblems.isWaitedFor(look, n, kit)).toList();
+        var all = snapshot.state().nodes().keySet().stream().filter(kit::isFor).toList();
+        var waitedFor = all.stream()
+                .filter(n -> KitProblems.isWaitedFor(snapshot, n, kit))
+                .toList();
         if (!waitedFor.isEmpty()) {
             return new Going(Message.of("kit {} is not yet written by {}", name, Names.of(waitedFor)));
         }
         var away = all.stream()
-                .filter(n -> Objects.requireNonNull(look.state().nodes().get(n)).presence() != MembershipState.JOINED)
+                .filter(n ->
+                        Objects.requireNonNull(snapshot.state().nodes().get(n)).presence() != MembershipState.JOINED)
                 .toList();
         var here = all.stream().filter(n -> !away.contains(n)).toList();
         return new Done(Message.of(
@@ -159,8 +161,9 @@ public sealed interface Progress {
     }
 
     /** Until a node owns nothing, and these resources are in service again. */
-    static Progress drained(ClusterSnapshot look, NodeId node, List<Tag> services) {
-        return Stream.concat(Stream.of(empty(look, node)), services.stream().map(tag -> toService(look, tag, null)))
+    static Progress drained(ClusterSnapshot snapshot, NodeId node, List<Tag> services) {
+        return Stream.concat(
+                        Stream.of(empty(snapshot, node)), services.stream().map(tag -> toService(snapshot, tag, null)))
                 .filter(step -> !(step instanceof Done))
                 .findFirst()
                 .orElse(new Done(
@@ -168,9 +171,9 @@ public sealed interface Progress {
     }
 
     /** Until a node owns nothing. */
-    static Progress empty(ClusterSnapshot look, NodeId node) {
-        var left = Hierarchies.all(look.state()).stream()
-                .filter(h -> node.equals(look.state().placementOf(h.key()).owner()))
+    static Progress empty(ClusterSnapshot snapshot, NodeId node) {
+        var left = Hierarchies.all(snapshot.state()).stream()
+                .filter(h -> node.equals(snapshot.state().placementOf(h.key()).owner()))
                 .map(Hierarchy::name)
                 .toList();
         return left.isEmpty()

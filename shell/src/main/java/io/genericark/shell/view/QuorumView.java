@@ -28,16 +28,16 @@ public record QuorumView(
         unheard = List.copyOf(unheard);
     }
 
-    public static QuorumView of(ClusterSnapshot look) {
-        var report = look.report();
+    public static QuorumView of(ClusterSnapshot snapshot) {
+        var report = snapshot.report();
         return new QuorumView(
                 report.quorum().name().toLowerCase(Locale.ROOT),
-                look.reached(),
-                look.state().majority(),
-                look.state().nodes().size() + (look.state().store() == null ? 0 : 1),
-                look.state().nodes().keySet().stream()
+                snapshot.reached(),
+                snapshot.state().majority(),
+                snapshot.state().nodes().size() + (snapshot.state().store() == null ? 0 : 1),
+                snapshot.state().nodes().keySet().stream()
                         .filter(n -> !n.equals(report.node()))
-                        .filter(n -> look.peer(n).map(p -> p.pathsUp() == 0).orElse(true))
+                        .filter(n -> snapshot.peer(n).map(p -> p.pathsUp() == 0).orElse(true))
                         .map(NodeId::value)
                         .toList(),
                 report.leaseLeftMillis(),

@@ -16,8 +16,8 @@ final class ReleaseProblems {
     private ReleaseProblems() {}
 
     /** Why the hierarchy of a resource stays where it is, and what to do; empty when its owner can release it. */
-    static Optional<Problem> blocked(ClusterSnapshot look, Tag tag) {
-        var placement = look.state().placementOf(tag);
+    static Optional<Problem> blocked(ClusterSnapshot snapshot, Tag tag) {
+        var placement = snapshot.state().placementOf(tag);
         var owner = placement.owner();
         return owner == null
                 ? Optional.empty()
@@ -33,11 +33,11 @@ final class ReleaseProblems {
      * The releases that the hierarchy of a resource waits for before it is restored: those of lost owners that take longer
      * than the fence budget. Empty when there are none.
      */
-    static String awaited(ClusterSnapshot look, Tag tag) {
-        var placement = look.state().placementOf(tag);
+    static String awaited(ClusterSnapshot snapshot, Tag tag) {
+        var placement = snapshot.state().placementOf(tag);
         return placement.release().awaited().entrySet().stream()
                 .map(e -> {
-                    var left = e.getValue().millis() - look.millisSince(placement.sinceMillis());
+                    var left = e.getValue().millis() - snapshot.millisSince(placement.sinceMillis());
                     return Objects.toString(placement.owner(), "the next node") + " waits "
                             + DurationText.text(Math.max(0, left)) + " for " + e.getKey() + "'s release of "
                             + e.getValue().tag();
@@ -46,8 +46,8 @@ final class ReleaseProblems {
     }
 
     /** What a node could not release when its lease ended or it was restarted. */
-    static List<Problem> left(ClusterSnapshot look, NodeId id) {
-        var node = look.state().nodes().get(id);
+    static List<Problem> left(ClusterSnapshot snapshot, NodeId id) {
+        var node = snapshot.state().nodes().get(id);
         var left = new ArrayList<Problem>();
         if (node != null) {
             node.leftovers().forEach((tag, leftover) -> {

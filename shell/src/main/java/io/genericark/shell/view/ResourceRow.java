@@ -47,12 +47,12 @@ public record ResourceRow(
         priorities = new TreeMap<>(priorities);
     }
 
-    static ResourceRow of(ClusterSnapshot look, Resource resource, int depth) {
+    static ResourceRow of(ClusterSnapshot snapshot, Resource resource, int depth) {
         var tag = resource.tag();
-        var placement = look.state().placementOf(tag);
+        var placement = snapshot.state().placementOf(tag);
         var owner = placement.owner();
-        var status = owner == null ? ResourceStatus.OUT : look.state().statusOf(tag, owner);
-        var local = look.local(tag);
+        var status = owner == null ? ResourceStatus.OUT : snapshot.state().statusOf(tag, owner);
+        var local = snapshot.local(tag);
         var priorities = new TreeMap<String, Integer>();
         resource.priorities().forEach((node, priority) -> priorities.put(node.value(), priority));
         return new ResourceRow(
@@ -61,22 +61,24 @@ public record ResourceRow(
                 resource.id(),
                 resource.goal().name(),
                 resource.monitoring().name(),
-                look.stateOf(tag).name(),
+                snapshot.stateOf(tag).name(),
                 Objects.toString(owner, ""),
-                look.millisSince(status.sinceMillis()),
-                look.checkedMillisAgo(tag),
+                snapshot.millisSince(status.sinceMillis()),
+                snapshot.checkedMillisAgo(tag),
                 local.map(NodeReport.LocalReport::running).orElse(""),
-                doing(look, tag),
-                note(look, tag, status),
+                doing(snapshot, tag),
+                note(snapshot, tag, status),
                 depth,
-                Hierarchies.children(look.state(), tag).stream().map(Tag::value).toList(),
+                Hierarchies.children(snapshot.state(), tag).stream()
+                        .map(Tag::value)
+                        .toList(),
                 priorities);
     }
 
-    private static Message doing(ClusterSnapshot look, Tag tag) {
-        var phase = look.state().placementOf(tag).phase();
-        var in = look.stateOf(tag).inService();
-        if (look.stateOf(tag) == ResourceState.ILLSTATE) {
+    private static Message doing(ClusterSnapshot snapshot, Tag tag) {
+        var phase = snapshot.state().placementOf(tag).phase();
+        var in = snapshot.stateOf(tag).inService();
+        if (snapshot.stateOf(tag) == ResourceState.ILLSTATE) {
             return NOTHING; // its note says what is known
         }
         if (phase == Phase.UNPROTECTED) {
@@ -85,22 +87,22 @@ public record ResourceRow(
         if (phase == Phase.RELEASING) {
             return in ? Message.of("being removed") : NOTHING;
         }
-        if (phase == Phase.PLACED && look.isWanted(tag) != in) {
+        if (phase == Phase.PLACED && snapshot.isWanted(tag) != in) {
             return Message.of(in ? "being removed" : "being restored");
         }
-        return tag.equals(Hierarchies.of(look.state(), tag).name()) ? switchback(look, tag) : NOTHING;
+        return tag.equals(Hierarchies.of(snapshot.state(), tag).name()) ? switchback(snapshot, tag) : NOTHING;
     }
 
-    private static Message switchback(ClusterSnapshot look, Tag tag) {
-        return look.countdown(tag)
-                .filter(_ -> look.state().placementOf(tag).phase() == Phase.PLACED)
-                .map(countdown ->
-                        Message.of("returns to {} {}", countdown.node(), DurationText.in(look.millisLeft(countdown))))
+    private static Message switchback(ClusterSnapshot snapshot, Tag tag) {
+        return snapshot.countdown(tag)
+                .filter(_ -> snapshot.state().placementOf(tag).phase() == Phase.PLACED)
+                .map(countdown -> Message.of(
+                        "returns to {} {}", countdown.node(), DurationText.in(snapshot.millisLeft(countdown))))
                 .orElse(NOTHING);
     }
 
-    private static String note(ClusterSnapshot look, Tag tag, ResourceStatus status) {
-        var local = look.local(tag).map(NodeReport.LocalReport::reason).orElse("");
+    private static String note(ClusterSnapshot snapshot, Tag tag, ResourceStatus status) {
+        var local = snapshot.local(tag).map(NodeReport.LocalReport::reason).orElse("");
         return local.isEmpty() ? status.note() : local;
     }
 }

@@ -45,57 +45,58 @@ public record StatusView(
         problems = List.copyOf(problems);
     }
 
-    public static StatusView of(ClusterSnapshot look) {
-        var state = look.state();
-        var nodes =
-                state.nodes().values().stream().map(n -> NodeRow.of(look, n)).toList();
-        var hierarchies = Hierarchies.all(state).stream()
-                .map(hierarchy -> HierarchyRow.of(look, hierarchy))
+    public static StatusView of(ClusterSnapshot snapshot) {
+        var state = snapshot.state();
+        var nodes = state.nodes().values().stream()
+                .map(n -> NodeRow.of(snapshot, n))
                 .toList();
-        var resources = resources(look);
-        var problems = Problems.of(look, nodes, hierarchies, resources);
+        var hierarchies = Hierarchies.all(state).stream()
+                .map(hierarchy -> HierarchyRow.of(snapshot, hierarchy))
+                .toList();
+        var resources = resources(snapshot);
+        var problems = Problems.of(snapshot, nodes, hierarchies, resources);
         return new StatusView(
                 state.cluster(),
-                look.report().node().value(),
-                health(look, problems),
-                QuorumView.of(look),
+                snapshot.report().node().value(),
+                health(snapshot, problems),
+                QuorumView.of(snapshot),
                 state.epoch(),
                 state.index(),
                 nodes,
                 hierarchies,
                 resources,
                 problems,
-                look.report().store().text(),
-                look.report().upgrade(),
-                FencingView.line(look));
+                snapshot.report().store().text(),
+                snapshot.report().upgrade(),
+                FencingView.line(snapshot));
     }
 
-    private static Health health(ClusterSnapshot look, List<Problem> problems) {
-        if (!look.hasQuorum()) {
+    private static Health health(ClusterSnapshot snapshot, List<Problem> problems) {
+        if (!snapshot.hasQuorum()) {
             return Health.NO_QUORUM;
         }
         return problems.isEmpty() ? Health.OK : Health.DEGRADED;
     }
 
     /** Parents before their children, each resource once. */
-    static List<ResourceRow> resources(ClusterSnapshot look) {
+    static List<ResourceRow> resources(ClusterSnapshot snapshot) {
         var depths = new LinkedHashMap<Tag, Integer>();
-        for (var hierarchy : Hierarchies.all(look.state())) {
-            hierarchy.roots().forEach(root -> descend(look, root, 0, depths));
+        for (var hierarchy : Hierarchies.all(snapshot.state())) {
+            hierarchy.roots().forEach(root -> descend(snapshot, root, 0, depths));
         }
         var rows = new ArrayList<ResourceRow>();
         depths.forEach((tag, depth) -> {
-            var resource = look.state().resources().get(tag);
+            var resource = snapshot.state().resources().get(tag);
             if (resource != null) {
-                rows.add(ResourceRow.of(look, resource, depth));
+                rows.add(ResourceRow.of(snapshot, resource, depth));
             }
         });
         return rows;
     }
 
-    private static void descend(ClusterSnapshot look, Tag tag, int depth, Map<Tag, Integer> depths) {
+    private static void descend(ClusterSnapshot snapshot, Tag tag, int depth, Map<Tag, Integer> depths) {
         if (depths.putIfAbsent(tag, depth) == null) {
-            Hierarchies.children(look.state(), tag).forEach(child -> descend(look, child, depth + 1, depths));
+            Hierarchies.children(snapshot.state(), tag).forEach(child -> descend(snapshot, child, depth + 1, depths));
         }
     }
 }

@@ -9,8 +9,8 @@ public final class StoreChangeView {
     private StoreChangeView() {}
 
     /** Until both nodes know that the chosen store votes, or it was dropped. A node that does not know it yet could not go on alone. */
-    public static Progress progress(ClusterSnapshot look) {
-        var state = look.state();
+    public static Progress progress(ClusterSnapshot snapshot) {
+        var state = snapshot.state();
         var chosen = state.reconfiguration().store();
         var voting = state.store();
         if (chosen != null) {

@@ -10,7 +10,7 @@ import java.util.Objects;
 final class UnprotectedProblem {
     private UnprotectedProblem() {}
 
-    static Problem of(ClusterSnapshot look, Placement placement, Tag name) {
+    static Problem of(ClusterSnapshot snapshot, Placement placement, Tag name) {
         var owner = Objects.requireNonNull(placement.owner());
         return Problem.warning(
                 name.value(),
@@ -19,7 +19,7 @@ final class UnprotectedProblem {
                                 + " that machine dies",
                         name,
                         owner,
-                        DurationText.ago(look.millisSince(placement.sinceMillis()))),
+                        DurationText.ago(snapshot.millisSince(placement.sinceMillis()))),
                 UnprotectedServices.next(owner));
     }
 }

@@ -10,8 +10,8 @@ import io.genericark.core.placement.PlacementRules;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.state.ClusterState;
 import io.genericark.shell.definition.ChangePlan.NewParameters;
-import io.genericark.shell.rehearsal.Rehearsal;
-import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -51,7 +51,7 @@ class ChangePlanTest {
 
     /** The cluster after these changes, each of which must be accepted. */
     private static ClusterState after(ClusterState from, List<Change> changes) {
-        var cluster = new Rehearsal(from, 0).carryOut();
+        var cluster = new DryRun(from, 0).carryOut();
         for (var change : changes) {
             assertThat(cluster.submit(change.command()).refusal())
                     .as("%s", change)

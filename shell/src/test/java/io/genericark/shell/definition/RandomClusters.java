@@ -19,8 +19,8 @@ import io.genericark.core.resource.Switchback;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
+import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.line.RandomText;
-import io.genericark.shell.rehearsal.Rehearsal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,18 +43,18 @@ public final class RandomClusters {
 
     private final long seed;
     private final Random random;
-    private final Rehearsal cluster;
+    private final DryRun cluster;
 
     private RandomClusters(long seed) {
         this.seed = seed;
         random = new Random(seed);
-        cluster = new Rehearsal(empty(), 0);
+        cluster = new DryRun(empty(), 0);
     }
 
     /** All nodes have joined; there are no resources. */
     public static ClusterState empty() {
         var roles = Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, C, NodeRole.VOTER, W, NodeRole.WITNESS);
-        var formed = new Rehearsal(ClusterState.EMPTY, 0)
+        var formed = new DryRun(ClusterState.EMPTY, 0)
                 .submit(new Command.Form("random", Timing.DEFAULT, new TreeMap<>(roles)));
         roles.keySet().stream().sorted().forEach(node -> formed.submit(new Command.Join(node, 1)));
         return formed.state();

@@ -58,7 +58,7 @@ class NodePlanTest {
         assertThat(config.node().adminSocket())
                 .isEqualTo(Place.below(dir).socket())
                 .isEqualTo(dir.resolve("run/admin.sock"));
-        assertThat(PresentNode.read(Place.below(dir)).orElseThrow().differences(plan))
+        assertThat(ExistingNode.read(Place.below(dir)).orElseThrow().differences(plan))
                 .isEmpty();
     }
 

@@ -91,13 +91,13 @@ final class Guard {
     private void watch(long mine) {
         world.agenda.at(machine.clock.whenItShows(untilLocal), () -> {
             if (mine == generation && machine.runs()) {
-                look();
+                poll();
             }
         });
     }
 
     /** Checks the clock, as the guard does at every wake-up. */
-    private void look() {
+    private void poll() {
         if (untilLocal == Lease.NONE) {
             return;
         }
@@ -108,7 +108,7 @@ final class Guard {
         }
     }
 
-    void letGo(long number, String why) {
+    void releaseAll(long number, String why) {
         world.trace.add(world.agenda.now(), machine.id, () -> "guard is asked to let go, " + number + ": " + why);
         asked.add(number);
         obeyNext();
@@ -119,7 +119,7 @@ final class Guard {
         while (!dead && !ending && !asked.isEmpty() && !machine.formerGuard.blocks()) {
             var number = asked.remove();
             if (number <= lastDone) {
-                machine.answerSoon(new NodeEvent.LetGoFinished(number, ActionResult.OK));
+                machine.answerSoon(new NodeEvent.ReleaseFinished(number, ActionResult.OK));
             } else {
                 begin("order " + number, latestNanos());
                 serving = number;
@@ -195,13 +195,13 @@ final class Guard {
             machine.answerSoon(new NodeEvent.GuardDied("it let go by itself"));
         } else if (!machine.remains.unreleasable().isEmpty()) {
             var failed = ActionResult.of(ActionResult.Outcome.FAILED, "release steps fail");
-            machine.answerSoon(new NodeEvent.LetGoFinished(number, failed, machine.remains.unreleasable()));
+            machine.answerSoon(new NodeEvent.ReleaseFinished(number, failed, machine.remains.unreleasable()));
         } else if (!world.isCalm() && world.chance.happens(0.02)) {
             var failed = ActionResult.of(ActionResult.Outcome.FAILED, "a let-go command failed");
-            machine.answerSoon(new NodeEvent.LetGoFinished(number, failed));
+            machine.answerSoon(new NodeEvent.ReleaseFinished(number, failed));
         } else {
             lastDone = number;
-            machine.answerSoon(new NodeEvent.LetGoFinished(number, ActionResult.OK));
+            machine.answerSoon(new NodeEvent.ReleaseFinished(number, ActionResult.OK));
         }
         obeyNext();
     }

@@ -43,7 +43,7 @@ final class KitEditor {
     }
 
     /** Restores missing kits when everything is healed; differences between kits stay. */
-    void mend() {
+    void repair() {
         for (var machine : world.machines()) {
             for (var kit : KITS) {
                 if (!machine.kits.has(kit)) {

@@ -188,7 +188,7 @@ final class Machine {
         world.changes++;
         world.trace.add(world.agenda.now(), id, () -> "runs again");
         guard.age(aged);
-        guard.awake(jumped && world.safeguards.contains(Safeguard.LET_GO_AT_CLOCK_JUMP));
+        guard.awake(jumped && world.safeguards.contains(Safeguard.RELEASE_AT_CLOCK_JUMP));
         var waiting = whenItRuns;
         whenItRuns = new ArrayList<>();
         if (process != null && jumped) {

@@ -124,7 +124,7 @@ final class Mutation {
                         .only(Map.of(SLOW_APPLY, 1), 5_000)
                         .busy(Operator.Habit.ANYTHING, 0, 500_000)
                         .troubled(900_000);
-            case LET_GO_IS_NUMBERED ->
+            case RELEASE_IS_NUMBERED ->
                 plan.small(3, plan.timing()).only(Map.of(ISOLATE, 4, PAUSE_NODE, 4, KILL_GUARD, 2), 800);
             case RELEASE_WHEN_TOLD ->
                 plan.small(3, Timing.DEFAULT).only(Map.of(), 1_000).pauses(4_000);
@@ -171,10 +171,10 @@ final class Mutation {
                     CONFIRM_AFTER_STORE_IS_GONE -> StoreMutation.plan(removed, plan);
             case JOIN_WHEN_ANSWERED,
                     LEASE_FROM_SEND,
-                    LET_GO_AT_LEASE_END,
-                    LET_GO_AT_CLOCK_JUMP,
-                    ACT_AFTER_LET_GO,
-                    JOIN_AFTER_LET_GO,
+                    RELEASE_AT_LEASE_END,
+                    RELEASE_AT_CLOCK_JUMP,
+                    ACT_AFTER_RELEASE,
+                    JOIN_AFTER_RELEASE,
                     PROMISE_COVERS_FENCE,
                     LOSS_BY_MAJORITY,
                     OWNER_BY_INCARNATION,

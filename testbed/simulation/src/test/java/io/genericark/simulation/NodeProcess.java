@@ -221,7 +221,7 @@ final class NodeProcess {
             }
             case Effect.LeaveRunning e -> machine.guard.leaveRunning(e.index());
             case Effect.ExtendLease e -> machine.guard.extend(e.untilNanos());
-            case Effect.LetGo e -> machine.guard.letGo(e.number(), e.why());
+            case Effect.Release e -> machine.guard.releaseAll(e.number(), e.why());
             case Effect.StartAction e -> machine.start(e.order());
             case Effect.CancelAction e -> machine.kitHost.cancel(e.actionId());
             case Effect.ReplaceKitHost e -> machine.kitHost.kill(e.why());

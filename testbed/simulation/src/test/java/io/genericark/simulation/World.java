@@ -212,7 +212,7 @@ final class World {
             }
         }
         operator.wantEverything();
-        kitEditor.mend();
+        kitEditor.repair();
     }
 
     private void settle() {

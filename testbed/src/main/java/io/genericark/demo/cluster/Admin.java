@@ -30,10 +30,10 @@ public final class Admin {
     }
 
     /** What this node sees; empty when it does not answer. */
-    public Optional<AdminReply.Seen> look(NodeId node) {
-        return ask(node, new AdminRequest.Look(), LONGEST_MILLIS)
-                .filter(AdminReply.Seen.class::isInstance)
-                .map(AdminReply.Seen.class::cast);
+    public Optional<AdminReply.Snapshot> snapshot(NodeId node) {
+        return ask(node, new AdminRequest.GetSnapshot(), LONGEST_MILLIS)
+                .filter(AdminReply.Snapshot.class::isInstance)
+                .map(AdminReply.Snapshot.class::cast);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class Admin {
     }
 
     private boolean sees(NodeId node, Predicate<ClusterState> effect) {
-        return look(node).filter(seen -> effect.test(seen.state())).isPresent();
+        return snapshot(node).filter(answer -> effect.test(answer.state())).isPresent();
     }
 
     private Optional<AdminReply> ask(NodeId node, AdminRequest request, long longestMillis) {

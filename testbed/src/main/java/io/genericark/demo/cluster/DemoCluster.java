@@ -4,8 +4,8 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.MembershipState;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,12 +36,12 @@ public final class DemoCluster implements AutoCloseable {
     private final Timeline timeline;
     private final List<NodeId> nodes;
     private final Path directory;
-    private final Mark mark =
-            new Mark("ARK_DEMO", Long.toString(ProcessHandle.current().pid()));
+    private final ProcessMarker mark =
+            new ProcessMarker("ARK_DEMO", Long.toString(ProcessHandle.current().pid()));
     private final Map<NodeId, NodeProcess> processes = new LinkedHashMap<>();
     private final Map<NodeId, Integer> servicePorts = new LinkedHashMap<>();
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private final Way way;
+    private final ClientPath clientPath;
     private final AwsPlace aws;
     private final Network network;
     private final EventFollower events;
@@ -62,10 +62,10 @@ public final class DemoCluster implements AutoCloseable {
         Installation in(Path directory) throws IOException;
     }
 
-    private DemoCluster(List<NodeId> nodes, Way way, Program program, Timeline timeline, boolean hasStore)
+    private DemoCluster(List<NodeId> nodes, ClientPath clientPath, Program program, Timeline timeline, boolean hasStore)
             throws IOException {
         this.timeline = timeline;
-        this.way = way;
+        this.clientPath = clientPath;
         this.hasStore = hasStore;
         this.nodes = List.copyOf(nodes);
         directory = Files.createTempDirectory("ark-demo-");
@@ -75,10 +75,11 @@ public final class DemoCluster implements AutoCloseable {
         network = open(Network.open(nodes, ports));
         aws = open(new AwsPlace(nodes, ports));
         events = open(new EventFollower(timeline));
-        client = open(new ServiceClient(way.asked(aws), way.from(aws), way.tries(aws), servicePorts, timeline));
+        client = open(new ServiceClient(
+                clientPath.asked(aws), clientPath.from(aws), clientPath.tries(aws), servicePorts, timeline));
         watch = open(new OwnerWatch(servicePorts, timeline));
         var key = NodeFiles.writeKey(directory);
-        var settings = hasStore ? NodeFiles.makeStore(directory) : way.settings();
+        var settings = hasStore ? NodeFiles.makeStore(directory) : clientPath.settings();
         for (var node : nodes) {
             var files = NodeFiles.of(directory, node);
             files.write(node, nodes, network, installation, key, settings);
@@ -93,35 +94,42 @@ public final class DemoCluster implements AutoCloseable {
         return Map.of(
                 "AWS_ENDPOINT_URL", aws.endpoint().toString(),
                 "AWS_EC2_METADATA_SERVICE_ENDPOINT",
-                        aws.imds(way.instance(aws, node)).toString());
+                        aws.imds(clientPath.instance(aws, node)).toString());
     }
 
     /**
      * Starts all nodes, creates the resources and brings them in service; returns when its clients are answered. Two nodes have a store as their
      * third vote. Of the script kits, the nodes have only those that the scenarios use.
      */
-    public static DemoCluster start(List<NodeId> nodes, Way way, Installation installation, Timeline timeline)
+    public static DemoCluster start(
+            List<NodeId> nodes, ClientPath clientPath, Installation installation, Timeline timeline)
             throws IOException {
         Program program = directory -> installation.withOnly(SCRIPTS, directory);
-        return start(nodes, way, program, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
+        return start(nodes, clientPath, program, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
     }
 
     /** The same with all kits of the installation, and with those that are added to it later. */
     public static DemoCluster startWithAllKits(
-            List<NodeId> nodes, Way way, Installation installation, Timeline timeline) throws IOException {
-        return start(nodes, way, _ -> installation, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
+            List<NodeId> nodes, ClientPath clientPath, Installation installation, Timeline timeline)
+            throws IOException {
+        return start(nodes, clientPath, _ -> installation, timeline, nodes.size() == NEED_A_STORE, DemoCluster::serve);
     }
 
     /** Starts all nodes, without a store; returns when they have joined. */
     public static DemoCluster startWithoutResources(List<NodeId> nodes, Installation installation, Timeline timeline)
             throws IOException {
-        return start(nodes, Way.ROUTE_TABLE, _ -> installation, timeline, false, cluster -> {});
+        return start(nodes, ClientPath.ROUTE_TABLE, _ -> installation, timeline, false, cluster -> {});
     }
 
     private static DemoCluster start(
-            List<NodeId> nodes, Way way, Program program, Timeline timeline, boolean hasStore, Service then)
+            List<NodeId> nodes,
+            ClientPath clientPath,
+            Program program,
+            Timeline timeline,
+            boolean hasStore,
+            Service then)
             throws IOException {
-        var cluster = new DemoCluster(nodes, way, program, timeline, hasStore);
+        var cluster = new DemoCluster(nodes, clientPath, program, timeline, hasStore);
         var hook = new Thread(cluster::close, "demo-end");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
@@ -148,7 +156,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     private void serve() throws IOException {
-        new DemoResources(nodes, servicePorts).create(orders, way.kit(), way.inTheDemo(aws, directory));
+        new DemoResources(nodes, servicePorts).create(orders, clientPath.kit(), clientPath.inTheDemo(aws, directory));
         awaitService();
     }
 
@@ -156,24 +164,24 @@ public final class DemoCluster implements AutoCloseable {
     public NodeId awaitService() {
         var enough = client.answered() + 20;
         return Waiting.untilPresent(
-                way.asked(aws) + " answers, and its node says that it is in service",
+                clientPath.asked(aws) + " answers, and its node says that it is in service",
                 () -> client.answered() < enough
                         ? Optional.empty()
                         : client.answeredBy().filter(this::saysInService));
     }
 
     private boolean saysInService(NodeId node) {
-        return admin.look(node)
-                .filter(seen ->
-                        seen.state().statusOf(DemoResources.WEB, node).state().inService())
+        return admin.snapshot(node)
+                .filter(reply ->
+                        reply.state().statusOf(DemoResources.WEB, node).state().inService())
                 .isPresent();
     }
 
     /** Whether this node is joined, holds a lease, and knows that all nodes are joined. */
     private boolean isHealthy(NodeId node) {
         requireAlive(node);
-        return admin.look(node)
-                .filter(seen -> seen.node().quorum() == NodeReport.Quorum.YES)
+        return admin.snapshot(node)
+                .filter(reply -> reply.node().quorum() == NodeReport.Quorum.YES)
                 .filter(DemoCluster::allJoined)
                 .isPresent();
     }
@@ -185,9 +193,9 @@ public final class DemoCluster implements AutoCloseable {
         }
     }
 
-    private static boolean allJoined(AdminReply.Seen seen) {
-        return seen.state().isFormed()
-                && seen.state().nodes().values().stream().allMatch(node -> node.presence() == MembershipState.JOINED);
+    private static boolean allJoined(AdminReply.Snapshot reply) {
+        return reply.state().isFormed()
+                && reply.state().nodes().values().stream().allMatch(node -> node.presence() == MembershipState.JOINED);
     }
 
     private <T extends AutoCloseable> T open(T part) {
@@ -227,8 +235,8 @@ public final class DemoCluster implements AutoCloseable {
         return timeline;
     }
 
-    public Way way() {
-        return way;
+    public ClientPath clientPath() {
+        return clientPath;
     }
 
     public Path directory() {
@@ -253,15 +261,15 @@ public final class DemoCluster implements AutoCloseable {
     public void awaitLost(NodeId lost, NodeId says) {
         Waiting.until(
                 says + " says that " + lost + " is lost",
-                () -> admin.look(says)
-                        .map(seen -> seen.state().nodes().get(lost))
+                () -> admin.snapshot(says)
+                        .map(reply -> reply.state().nodes().get(lost))
                         .filter(node -> node.presence() == MembershipState.LOST)
                         .isPresent());
     }
 
     /** Waits until a node has loaded the kits of all resources: until it can take them over at once. */
     public void awaitKits(NodeId node) {
-        orders.awaitKits(node, DemoResources.kits(way.kit()));
+        orders.awaitKits(node, DemoResources.kits(clientPath.kit()));
     }
 
     /**
@@ -274,9 +282,9 @@ public final class DemoCluster implements AutoCloseable {
                 awaitKits(node);
                 Waiting.until(
                         "the vote of the store rests",
-                        () -> admin.look(node)
-                                .filter(seen -> VOTE_RESTS
-                                        .matcher(seen.node().store().text())
+                        () -> admin.snapshot(node)
+                                .filter(reply -> VOTE_RESTS
+                                        .matcher(reply.node().store().text())
                                         .find())
                                 .isPresent());
             });
@@ -363,7 +371,7 @@ public final class DemoCluster implements AutoCloseable {
     /** Undoes partitions and faults of AWS. */
     public void heal() {
         timeline.tell("demo", "network and AWS are whole again");
-        network.mend();
+        network.repair();
         aws.liftFaults();
     }
 

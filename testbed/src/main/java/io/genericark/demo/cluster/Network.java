@@ -92,7 +92,7 @@ public final class Network implements AutoCloseable {
         obey();
     }
 
-    public synchronized void mend() {
+    public synchronized void repair() {
         cutOff.clear();
         obey();
     }
@@ -102,7 +102,7 @@ public final class Network implements AutoCloseable {
             if (cutOff.contains(pair.from) || cutOff.contains(pair.to)) {
                 wire.cut();
             } else {
-                wire.mend();
+                wire.repair();
             }
         });
     }

@@ -1,8 +1,8 @@
 package io.genericark.demo.cluster;
 
 import io.genericark.core.NodeId;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,18 +23,23 @@ final class NodeProcess {
     private final NodeFiles files;
     private final Installation installation;
     private final Map<String, String> environment;
-    private final Mark mark;
-    private final Mark demo;
+    private final ProcessMarker mark;
+    private final ProcessMarker demo;
     private @Nullable Process process;
     private boolean isFrozen;
 
-    NodeProcess(NodeId node, NodeFiles files, Installation installation, Map<String, String> environment, Mark demo) {
+    NodeProcess(
+            NodeId node,
+            NodeFiles files,
+            Installation installation,
+            Map<String, String> environment,
+            ProcessMarker demo) {
         this.node = node;
         this.files = files;
         this.installation = installation;
         this.environment = Map.copyOf(environment);
         this.demo = demo;
-        this.mark = new Mark("ARK_DEMO_NODE", demo.value() + "/" + node);
+        this.mark = new ProcessMarker("ARK_DEMO_NODE", demo.value() + "/" + node);
     }
 
     NodeId node() {

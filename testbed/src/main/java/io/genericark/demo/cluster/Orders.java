@@ -36,8 +36,8 @@ final class Orders {
     void awaitKits(NodeId node, Collection<String> kits) {
         Waiting.until(
                 node + " has loaded " + kits,
-                () -> admin.look(node)
-                        .map(seen -> loaded(seen.state(), node))
+                () -> admin.snapshot(node)
+                        .map(reply -> loaded(reply.state(), node))
                         .filter(loaded -> loaded.containsAll(kits))
                         .isPresent());
     }
@@ -58,7 +58,7 @@ final class Orders {
     }
 
     private boolean sees(NodeId node, Predicate<ClusterState> effect) {
-        return admin.look(node).filter(seen -> effect.test(seen.state())).isPresent();
+        return admin.snapshot(node).filter(reply -> effect.test(reply.state())).isPresent();
     }
 
     /** Gives one once. Blocks until it has ended. */

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A client that asks for the service 20 times a second: its {@link Way} says whose instance gets the packet, and that node's
+ * A client that asks for the service 20 times a second: its {@link ClientPath} says whose instance gets the packet, and that node's
  * service must answer with its name. How often it tries at once is the way's, too. Thread-safe.
  */
 public final class ServiceClient implements AutoCloseable {

@@ -11,7 +11,7 @@ public final class Waiting {
     /** Long enough for a machine that is ten times too busy. */
     public static final Duration GENEROUS = Duration.ofMinutes(4);
 
-    private static final long LOOK_EVERY_NANOS = 100_000_000;
+    private static final long CHECK_EVERY_NANOS = 100_000_000;
 
     private Waiting() {}
 
@@ -34,7 +34,7 @@ public final class Waiting {
             if (Thread.currentThread().isInterrupted()) {
                 throw new ScenarioFailed("interrupted while waiting: " + what);
             }
-            LockSupport.parkNanos(LOOK_EVERY_NANOS);
+            LockSupport.parkNanos(CHECK_EVERY_NANOS);
         }
     }
 }

@@ -43,7 +43,7 @@ final class Wire implements AutoCloseable {
         gate.shut();
     }
 
-    void mend() {
+    void repair() {
         gate.open();
     }
 

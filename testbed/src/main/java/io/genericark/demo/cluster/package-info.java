@@ -8,7 +8,7 @@
  *   <li>{@link io.genericark.demo.cluster.Network}: relays between the nodes, so that a node can be cut off.
  *   <li>{@link io.genericark.demo.cluster.AwsPlace}: the AWS in which the nodes believe to be, either
  *       {@link io.genericark.demo.cluster.OneVpc} or {@link io.genericark.demo.cluster.PeeredRegions};
- *       {@link io.genericark.demo.cluster.Way}: how clients come through it, one of them by a {@code Balancer}.
+ *       {@link io.genericark.demo.cluster.ClientPath}: how clients come through it, one of them by a {@code Balancer}.
  *   <li>{@link io.genericark.demo.cluster.ServiceClient}, {@link io.genericark.demo.cluster.OwnerWatch}: who answers, seen
  *       from outside. All figures come from these two, none from the cluster's own word.
  *   <li>{@link io.genericark.demo.cluster.Admin}: asks the nodes, for what only they can tell;

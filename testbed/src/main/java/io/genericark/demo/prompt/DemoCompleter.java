@@ -22,7 +22,7 @@ final class DemoCompleter implements Completer {
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         if (line.wordIndex() == 0) {
-            Stream.of(Mischief.OF_NODES, Mischief.ALONE, ARK, List.of("exit"))
+            Stream.of(FaultCommands.OF_NODES, FaultCommands.ALONE, ARK, List.of("exit"))
                     .flatMap(List::stream)
                     .forEach(word -> candidates.add(new Candidate(word)));
         } else if (line.words().getFirst().equals("deny")) {

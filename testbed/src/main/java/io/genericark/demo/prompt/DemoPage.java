@@ -31,13 +31,13 @@ public final class DemoPage implements Demo {
     private static final int SLICES = 300;
 
     private final DemoCluster cluster;
-    private final Mischief mischief;
+    private final FaultCommands faults;
     private final List<Button> buttons;
     private volatile NodeId asked;
 
     private DemoPage(DemoCluster cluster) {
         this.cluster = cluster;
-        mischief = new Mischief(cluster);
+        faults = new FaultCommands(cluster);
         buttons = buttons(cluster);
         asked = cluster.nodes().getLast();
     }
@@ -83,8 +83,8 @@ public final class DemoPage implements Demo {
     private boolean hasQuorum(NodeId node) {
         return cluster.isAwake(node)
                 && cluster.admin()
-                        .look(node)
-                        .filter(seen -> seen.node().quorum() == NodeReport.Quorum.YES)
+                        .snapshot(node)
+                        .filter(reply -> reply.node().quorum() == NodeReport.Quorum.YES)
                         .isPresent();
     }
 
@@ -107,7 +107,7 @@ public final class DemoPage implements Demo {
             throw new CommandFailure(Exit.NOT_FOUND, "the demo has no such button");
         }
         try {
-            return mischief.run(List.of(command.split(" ", -1))).orElse("");
+            return faults.run(List.of(command.split(" ", -1))).orElse("");
         } catch (IOException | IllegalStateException | IllegalArgumentException | ScenarioFailed e) {
             throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
         }

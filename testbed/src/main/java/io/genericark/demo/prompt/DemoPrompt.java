@@ -1,11 +1,11 @@
 package io.genericark.demo.prompt;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.Installation;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Timeline;
-import io.genericark.demo.cluster.Way;
 import io.genericark.process.ClassArchives;
 import java.io.IOException;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class DemoPrompt {
     private final LiveLine live;
     private final Installation installation;
     private final DemoCluster cluster;
-    private final Mischief mischief;
+    private final FaultCommands faults;
 
     private DemoPrompt(
             Terminal terminal, LineReader reader, LiveLine live, Installation installation, DemoCluster cluster) {
@@ -35,7 +35,7 @@ public final class DemoPrompt {
         this.live = live;
         this.installation = installation;
         this.cluster = cluster;
-        this.mischief = new Mischief(cluster);
+        this.faults = new FaultCommands(cluster);
     }
 
     /** What there is besides the prompt. */
@@ -48,7 +48,7 @@ public final class DemoPrompt {
     /** Starts a cluster and hands it to whoever sits at the terminal. */
     public static void run(List<NodeId> nodes, Installation installation, Extra extra)
             throws IOException, InterruptedException {
-        var way = extra == Extra.PAGE ? Way.CROSS_REGION : Way.ROUTE_TABLE;
+        var clientPath = extra == Extra.PAGE ? ClientPath.CROSS_REGION : ClientPath.ROUTE_TABLE;
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             var reader = LineReaderBuilder.builder()
                     .appName("ark-demo")
@@ -56,8 +56,8 @@ public final class DemoPrompt {
                     .completer(new DemoCompleter(nodes))
                     .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                     .build();
-            try (var cluster =
-                            DemoCluster.startWithAllKits(nodes, way, installation, new Timeline(reader::printAbove));
+            try (var cluster = DemoCluster.startWithAllKits(
+                            nodes, clientPath, installation, new Timeline(reader::printAbove));
                     var live = new LiveLine(cluster, terminal)) {
                 live.start();
                 new DemoPrompt(terminal, reader, live, installation, cluster).serve(extra);
@@ -66,7 +66,7 @@ public final class DemoPrompt {
     }
 
     private void serve(Extra extra) throws IOException, InterruptedException {
-        reader.printAbove(Mischief.HELP);
+        reader.printAbove(FaultCommands.HELP);
         if (extra == Extra.NOTHING) {
             loop();
             return;
@@ -106,7 +106,7 @@ public final class DemoPrompt {
         }
         try {
             var words = List.of(line.split("\\s+"));
-            var told = mischief.run(words);
+            var told = faults.run(words);
             if (told.isEmpty()) {
                 ark(words);
             } else if (!told.get().isEmpty()) {
@@ -116,14 +116,14 @@ public final class DemoPrompt {
             reader.printAbove("demo: " + e.getMessage());
         }
         if (line.equals("help")) {
-            reader.printAbove(Mischief.HELP);
+            reader.printAbove(FaultCommands.HELP);
         }
     }
 
     /** A command of the shell, in a process of its own, asked of the first node that answers. */
     private void ark(List<String> words) throws IOException {
         var socket = cluster.nodes().stream()
-                .filter(node -> cluster.admin().look(node).isPresent())
+                .filter(node -> cluster.admin().snapshot(node).isPresent())
                 .findFirst()
                 .map(cluster::adminSocket);
         if (socket.isEmpty()) {

@@ -1,8 +1,8 @@
 package io.genericark.demo.scenario;
 
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
-import io.genericark.demo.cluster.Way;
 import java.io.IOException;
 
 /** The owner's machine dies, another region takes over, and hands back as planned. Its clients are in a third region. */
@@ -19,8 +19,8 @@ final class CrossRegion implements Scenario {
     }
 
     @Override
-    public Way way() {
-        return Way.CROSS_REGION;
+    public ClientPath clientPath() {
+        return ClientPath.CROSS_REGION;
     }
 
     @Override
@@ -36,6 +36,7 @@ final class CrossRegion implements Scenario {
         cluster.order(second, "ark switchover " + DemoResources.WEB + " --to " + first + " --yes");
         var back = Succession.await(cluster, second);
         Everywhere.requireAllLeadTo(cluster, back);
-        return Succession.moved(first, second) + "->" + back + " " + way().writes(cluster.aws());
+        return Succession.moved(first, second) + "->" + back + " "
+                + clientPath().writes(cluster.aws());
     }
 }

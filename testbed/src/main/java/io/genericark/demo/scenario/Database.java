@@ -100,9 +100,9 @@ final class Database implements Scenario {
         Waiting.until(
                 "all copies are current",
                 () -> cluster.admin()
-                        .look(asked)
-                        .filter(seen ->
-                                cluster.nodes().stream().allMatch(seen.state().dataOf(DISK)::isCurrentOn))
+                        .snapshot(asked)
+                        .filter(reply ->
+                                cluster.nodes().stream().allMatch(reply.state().dataOf(DISK)::isCurrentOn))
                         .isPresent());
         require(cluster, asked, "ark data status", 0);
     }
@@ -110,7 +110,10 @@ final class Database implements Scenario {
     private static void requireOrder(DemoCluster cluster, NodeId owner) {
         var expected = List.of("disk", "db", "web");
         var started =
-                Waiting.untilPresent(owner + " answers", () -> cluster.admin().look(owner)).state().events().stream()
+                Waiting.untilPresent(owner + " answers", () -> cluster.admin().snapshot(owner))
+                        .state()
+                        .events()
+                        .stream()
                         .filter(event -> event.text().endsWith(" is ISP on " + owner))
                         .map(ClusterEvent::subject)
                         .filter(expected::contains)

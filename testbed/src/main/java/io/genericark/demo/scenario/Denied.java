@@ -48,8 +48,8 @@ final class Denied implements Scenario {
 
     private static boolean isOut(DemoCluster cluster, NodeId through) {
         return cluster.admin()
-                .look(through)
-                .map(seen -> seen.state().placementOf(DemoResources.WEB))
+                .snapshot(through)
+                .map(reply -> reply.state().placementOf(DemoResources.WEB))
                 .filter(placement -> placement.phase() == Phase.OUT)
                 .filter(placement ->
                         placement.failedOn().size() == cluster.nodes().size() - 1)

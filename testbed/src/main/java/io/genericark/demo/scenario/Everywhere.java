@@ -86,6 +86,6 @@ final class Everywhere {
     }
 
     private static Optional<ResourceStatus> status(DemoCluster cluster, NodeId owner) {
-        return cluster.admin().look(owner).map(seen -> seen.state().statusOf(VIP, owner));
+        return cluster.admin().snapshot(owner).map(reply -> reply.state().statusOf(VIP, owner));
     }
 }

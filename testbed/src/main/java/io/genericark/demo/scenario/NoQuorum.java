@@ -47,7 +47,7 @@ final class NoQuorum implements Scenario {
 
     private static long budgetMillis(DemoCluster cluster, NodeId owner) {
         var timing = cluster.admin()
-                .look(owner)
+                .snapshot(owner)
                 .orElseThrow(() -> new ScenarioFailed(owner + " does not answer"))
                 .state()
                 .timing();
@@ -65,7 +65,9 @@ final class NoQuorum implements Scenario {
     private static void awaitWord(DemoCluster cluster, NodeId owner) {
         var said = Waiting.untilPresent(
                 owner + " says NO QUORUM",
-                () -> cluster.admin().look(owner).filter(seen -> seen.node().quorum() == NodeReport.Quorum.NO));
+                () -> cluster.admin()
+                        .snapshot(owner)
+                        .filter(reply -> reply.node().quorum() == NodeReport.Quorum.NO));
         cluster.timeline().tell(owner.value(), "NO QUORUM; " + said.node().gripReason());
     }
 }

@@ -1,12 +1,12 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.CommandOutput;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Waiting;
-import io.genericark.demo.cluster.Way;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,8 +28,8 @@ final class OnPremises implements Scenario {
     }
 
     @Override
-    public Way way() {
-        return Way.ON_PREMISES;
+    public ClientPath clientPath() {
+        return ClientPath.ON_PREMISES;
     }
 
     @Override
@@ -60,7 +60,8 @@ final class OnPremises implements Scenario {
                 "Next: aws directconnect update-direct-connect-gateway-association",
                 "Next: aws ec2 create-route",
                 "Next: aws ec2 authorize-security-group-ingress");
-        return Succession.moved(first, second) + "->" + third + " " + way().writes(cluster.aws());
+        return Succession.moved(first, second) + "->" + third + " "
+                + clientPath().writes(cluster.aws());
     }
 
     /** On a busy machine the simulated AWS may answer too late; a walk changes nothing, so it is repeated then. */

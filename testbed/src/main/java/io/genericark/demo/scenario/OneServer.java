@@ -1,11 +1,11 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.NodeFiles;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Waiting;
-import io.genericark.demo.cluster.Way;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -30,8 +30,8 @@ final class OneServer implements Scenario {
     }
 
     @Override
-    public Way way() {
-        return Way.OWN_ADDRESS;
+    public ClientPath clientPath() {
+        return ClientPath.OWN_ADDRESS;
     }
 
     @Override

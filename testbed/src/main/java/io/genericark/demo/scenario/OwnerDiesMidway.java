@@ -1,11 +1,11 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
 import io.genericark.demo.cluster.ScenarioFailed;
 import io.genericark.demo.cluster.Waiting;
-import io.genericark.demo.cluster.Way;
 import java.io.IOException;
 
 /** The new owner's machine dies when it has written some route tables and not the others. */
@@ -23,8 +23,8 @@ final class OwnerDiesMidway implements Scenario {
     }
 
     @Override
-    public Way way() {
-        return Way.CROSS_REGION;
+    public ClientPath clientPath() {
+        return ClientPath.CROSS_REGION;
     }
 
     @Override
@@ -39,7 +39,7 @@ final class OwnerDiesMidway implements Scenario {
         cluster.awaitAllJoined();
         Everywhere.requireAllLeadTo(cluster, successor);
         return Succession.moved(first, second) + "->" + successor + " written-before-death=" + written + " "
-                + way().writes(cluster.aws());
+                + clientPath().writes(cluster.aws());
     }
 
     /** Moves the service, and kills the node that takes it over once a write of it waits for an answer; says how many were made. */
@@ -48,7 +48,7 @@ final class OwnerDiesMidway implements Scenario {
         var regions = aws.regions();
         cluster.timeline().tell("demo", HELD_UP + " in " + regions.regionOf(second) + " gets no answer");
         aws.hang(regions.regionOf(second), HELD_UP);
-        var before = aws.performed(way().writeActions());
+        var before = aws.performed(clientPath().writeActions());
         cluster.order(first, "ark switchover " + DemoResources.WEB + " --to " + second + " --yes --no-wait");
         Waiting.until(
                 HELD_UP + " of " + second + " waits for its answer",
@@ -57,6 +57,6 @@ final class OwnerDiesMidway implements Scenario {
         if (regions.astray(first).isEmpty() || regions.astray(second).isEmpty()) {
             throw new ScenarioFailed(second + " had written all route tables, or none, when it died");
         }
-        return aws.performed(way().writeActions()) - before;
+        return aws.performed(clientPath().writeActions()) - before;
     }
 }

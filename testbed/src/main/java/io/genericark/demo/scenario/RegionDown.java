@@ -1,9 +1,9 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
-import io.genericark.demo.cluster.Way;
 import java.io.IOException;
 import java.util.List;
 
@@ -24,8 +24,8 @@ final class RegionDown implements Scenario {
     }
 
     @Override
-    public Way way() {
-        return Way.CROSS_REGION;
+    public ClientPath clientPath() {
+        return ClientPath.CROSS_REGION;
     }
 
     @Override
@@ -58,7 +58,8 @@ final class RegionDown implements Scenario {
         cluster.kill(back);
         var last = Succession.await(cluster, back);
         requireRepaired(cluster, lost, last, List.of(clients, regions.regionOf(last)));
-        return Succession.moved(first, second) + "->" + back + "->" + last + " " + way().writes(aws);
+        return Succession.moved(first, second) + "->" + back + "->" + last + " "
+                + clientPath().writes(aws);
     }
 
     /** The owner is in service without that region, and the clients' packets pass these; once it answers, all leads there directly. */

@@ -1,9 +1,9 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.ScenarioFailed;
-import io.genericark.demo.cluster.Way;
 import java.io.IOException;
 import java.util.List;
 
@@ -16,8 +16,8 @@ public interface Scenario {
     String promise();
 
     /** How clients come to the service. */
-    default Way way() {
-        return Way.ROUTE_TABLE;
+    default ClientPath clientPath() {
+        return ClientPath.ROUTE_TABLE;
     }
 
     /** With how many nodes it makes sense. Two have a store as their third vote. */

@@ -1,6 +1,6 @@
 package io.genericark.demo.scenario;
 
-import io.genericark.demo.cluster.Way;
+import io.genericark.demo.cluster.ClientPath;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,26 +17,26 @@ public final class Scenarios {
             new Denied(),
             new Takeover(
                     "route-table",
-                    Way.ROUTE_TABLE,
+                    ClientPath.ROUTE_TABLE,
                     "every route table leads the virtual IP to the node that has the service, after a switchover and after"
                             + " its death"),
             new Takeover(
                     "elastic-ip",
-                    Way.ELASTIC_IP,
+                    ClientPath.ELASTIC_IP,
                     "the Elastic IP leads to the node that has the service, after a switchover and after its death"),
             new Takeover(
                     "route53",
-                    Way.ROUTE53,
+                    ClientPath.ROUTE53,
                     "the name leads to the node that has the service, after a switchover and after its death"),
             new Takeover(
                     "nlb",
-                    Way.NLB,
+                    ClientPath.NLB,
                     "the load balancer hands connections to the node that has the service and to no other, after a switchover"
                             + " and after its death"),
             new OnPremises(),
             new Takeover(
                     "peered-regions",
-                    Way.PEERED_REGIONS,
+                    ClientPath.PEERED_REGIONS,
                     "clients in two regions and on premises find the node that has the service by its name, after a switchover and after its death"),
             new OneServer(),
             new Database(),

@@ -1,20 +1,20 @@
 package io.genericark.demo.scenario;
 
 import io.genericark.core.NodeId;
+import io.genericark.demo.cluster.ClientPath;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.DemoResources;
 import io.genericark.demo.cluster.ScenarioFailed;
-import io.genericark.demo.cluster.Way;
 
 /** The service is moved to another node as planned; then that node's machine dies. Told by what is seen in AWS, too. */
 final class Takeover implements Scenario {
     private final String name;
-    private final Way way;
+    private final ClientPath clientPath;
     private final String promise;
 
-    Takeover(String name, Way way, String promise) {
+    Takeover(String name, ClientPath clientPath, String promise) {
         this.name = name;
-        this.way = way;
+        this.clientPath = clientPath;
         this.promise = promise;
     }
 
@@ -29,8 +29,8 @@ final class Takeover implements Scenario {
     }
 
     @Override
-    public Way way() {
-        return way;
+    public ClientPath clientPath() {
+        return clientPath;
     }
 
     @Override
@@ -44,13 +44,13 @@ final class Takeover implements Scenario {
         cluster.kill(moved);
         var third = Succession.await(cluster, moved);
         requireAllLeadTo(cluster, third);
-        return Succession.moved(first, moved) + "->" + third + " " + way.writes(cluster.aws());
+        return Succession.moved(first, moved) + "->" + third + " " + clientPath.writes(cluster.aws());
     }
 
     static void requireAllLeadTo(DemoCluster cluster, NodeId owner) {
-        var way = cluster.way();
-        way.awaitFollowed(cluster.aws(), owner);
-        var astray = way.astray(cluster.aws(), owner);
+        var clientPath = cluster.clientPath();
+        clientPath.awaitFollowed(cluster.aws(), owner);
+        var astray = clientPath.astray(cluster.aws(), owner);
         if (!astray.isEmpty()) {
             throw new ScenarioFailed(owner + " is in service, but " + astray + " do not lead to it");
         }

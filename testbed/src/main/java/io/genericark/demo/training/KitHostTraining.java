@@ -15,7 +15,7 @@ import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.ToHost;
 import io.genericark.kitclient.protocol.Wire;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -76,7 +76,7 @@ final class KitHostTraining {
                 options,
                 program.classPath(),
                 settings(program, directory),
-                new Mark("ARK_GUARD", "training"));
+                new ProcessMarker("ARK_GUARD", "training"));
     }
 
     private static HostSettings settings(Installation program, Path directory) {

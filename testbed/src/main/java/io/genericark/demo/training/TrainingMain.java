@@ -102,9 +102,9 @@ public final class TrainingMain {
     private static boolean isInService(DemoCluster cluster) {
         return cluster.nodes().stream()
                 .anyMatch(node -> cluster.admin()
-                        .look(node)
-                        .filter(seen ->
-                                seen.state().statusOf(SERVICE, node).state().inService())
+                        .snapshot(node)
+                        .filter(reply ->
+                                reply.state().statusOf(SERVICE, node).state().inService())
                         .isPresent());
     }
 

@@ -11,13 +11,13 @@ import static io.genericark.awssim.model.TransitState.REJECTED;
 import static io.genericark.awssim.model.TransitState.REJECTING;
 
 import io.genericark.awssim.model.AwsError;
-import io.genericark.awssim.model.Course;
 import io.genericark.awssim.model.Peering;
 import io.genericark.awssim.model.Peering.End;
 import io.genericark.awssim.model.PeeringSide;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.model.ResourceId.TransitGatewayId;
 import io.genericark.awssim.model.Tags;
+import io.genericark.awssim.model.TimedState;
 import io.genericark.awssim.model.TransitGateway;
 import io.genericark.awssim.model.TransitState;
 import io.genericark.awssim.world.Region;
@@ -117,7 +117,7 @@ public final class PeeringOperations {
                 .filter(it -> it.id().equals(id) && !transit.state(it.course()).isGone());
     }
 
-    private PeeringSide put(PeeringSide side, Course course) {
+    private PeeringSide put(PeeringSide side, TimedState course) {
         return new PeeringSide(put(side.peering().withCourse(course)), side.own(), side.other());
     }
 

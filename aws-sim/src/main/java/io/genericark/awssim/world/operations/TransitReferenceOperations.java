@@ -7,10 +7,10 @@ import static io.genericark.awssim.model.TransitState.MODIFYING;
 import static io.genericark.awssim.model.TransitState.PENDING;
 
 import io.genericark.awssim.model.AwsError;
-import io.genericark.awssim.model.Course;
 import io.genericark.awssim.model.ResourceId.PrefixListId;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.model.ResourceId.TransitTableId;
+import io.genericark.awssim.model.TimedState;
 import io.genericark.awssim.model.TransitReference;
 import io.genericark.awssim.world.Region;
 import io.genericark.awssim.world.Transit;
@@ -57,7 +57,7 @@ public final class TransitReferenceOperations {
     }
 
     private TransitReference put(
-            TransitTableId tableId, PrefixListId list, Optional<TransitAttachmentId> attachment, Course course) {
+            TransitTableId tableId, PrefixListId list, Optional<TransitAttachmentId> attachment, TimedState course) {
         attachment.ifPresent(id -> region.transitRouting().carrying(transit.table(tableId), id));
         return put(tableId, new TransitReference(list, attachment.orElse(null), course));
     }

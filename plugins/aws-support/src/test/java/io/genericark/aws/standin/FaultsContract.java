@@ -43,7 +43,7 @@ public abstract class FaultsContract {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     /** What is left of an action that tries again until its time is used up; the first look may take all of it. */
-    private static final Duration FEW_LOOKS = Duration.ofSeconds(15);
+    private static final Duration FEW_CHECKS = Duration.ofSeconds(15);
 
     /** Long enough for a read that is answered. */
     private static final Duration SHORT = Duration.ofMillis(500);
@@ -74,7 +74,7 @@ public abstract class FaultsContract {
     protected abstract String target();
 
     /** The first action of a read. */
-    protected abstract String look();
+    protected abstract String readAction();
 
     /** The action by which a restore would lead it here. */
     protected abstract String write();
@@ -160,7 +160,7 @@ public abstract class FaultsContract {
     @DisplayName(
             "a read that is throttled, denied or never answered says nothing about the resource: unknown, not failed")
     final void unanswered() throws KitException {
-        Fault.Scope read = Fault.on(Fault.ANY, look());
+        Fault.Scope read = Fault.on(Fault.ANY, readAction());
         for (Fault fault : List.of(read.throttle(), read.denied(), read.hang())) {
             Run run = on();
             run.ctx.within(SHORT);
@@ -181,7 +181,7 @@ public abstract class FaultsContract {
                 .isNotNull();
         run.kit.remove(run.ctx);
         assertThat(run.kit.quickCheck(run.ctx)).isInstanceOf(Health.Failed.class);
-        assertThat(aws.calls()).contains(look()).doesNotContain(write());
+        assertThat(aws.calls()).contains(readAction()).doesNotContain(write());
         assertThat(target()).isEqualTo(before);
     }
 
@@ -194,7 +194,7 @@ public abstract class FaultsContract {
                 .startsWith("ERROR ")
                 .contains("cannot be reached");
         Run busy = on();
-        aws.sim().faults().add(Fault.on(Fault.ANY, look()).error("InternalError", 500));
+        aws.sim().faults().add(Fault.on(Fault.ANY, readAction()).error("InternalError", 500));
         assertThat(examined(busy)).first().asString().startsWith("UNKNOWN ").contains("InternalError");
     }
 
@@ -242,7 +242,7 @@ public abstract class FaultsContract {
                 .isInstanceOfSatisfying(
                         Health.Unknown.class,
                         unknown -> assertThat(unknown.reason()).contains(reason));
-        run.ctx.within(FEW_LOOKS);
+        run.ctx.within(FEW_CHECKS);
         KitException failure = failedRestore(run);
         assertThat(failure.what()).isNotEmpty();
         assertThat(failure.why()).isNotEmpty();

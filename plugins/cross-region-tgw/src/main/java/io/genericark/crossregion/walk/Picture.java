@@ -1,7 +1,7 @@
 package io.genericark.crossregion.walk;
 
+import io.genericark.crossregion.walk.PacketPath.Direction;
 import io.genericark.crossregion.walk.Verdict.Kind;
-import io.genericark.crossregion.walk.Way.Direction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ public record Picture(String title, List<Node> nodes, List<Edge> edges) {
     public record Edge(Node from, Node to, String label, Kind kind) {}
 
     /** The picture of the paths to the VIP; return paths are not drawn. */
-    public static Picture of(Walk walk) {
+    public static Picture of(ReachabilityCheck walk) {
         return new Sketch().draw(walk);
     }
 
@@ -55,37 +55,37 @@ public record Picture(String title, List<Node> nodes, List<Edge> edges) {
         private final Map<String, Node> nodes = new LinkedHashMap<>();
         private final Map<Line, Kind> lines = new LinkedHashMap<>();
 
-        Picture draw(Walk walk) {
-            List<Way> there = walk.ways().stream()
-                    .filter(way -> way.direction() == Direction.TO_VIP)
+        Picture draw(ReachabilityCheck walk) {
+            List<PacketPath> there = walk.ways().stream()
+                    .filter(path -> path.direction() == Direction.TO_VIP)
                     .toList();
             List<String> wrong = there.stream()
-                    .flatMap(way -> way.wrong().stream())
+                    .flatMap(path -> path.wrong().stream())
                     .map(Object::toString)
                     .toList();
-            there.forEach(way -> draw(way, wrong));
+            there.forEach(path -> draw(path, wrong));
             List<Edge> edges = new ArrayList<>();
             lines.forEach((line, kind) -> edges.add(new Edge(line.from(), line.to(), line.label(), kind)));
             return new Picture(walk.vip() + " to " + walk.owner(), List.copyOf(nodes.values()), edges);
         }
 
-        private void draw(Way way, List<String> wrong) {
-            Source source = way.source();
+        private void draw(PacketPath path, List<String> wrong) {
+            Source source = path.source();
             Node at = node("source " + source, Shape.SOURCE, source.place().region(), source.label());
             String label = "";
-            for (Hop hop : way.hops()) {
+            for (Hop hop : path.hops()) {
                 Shape shape = wrong.contains(hop.table().value()) ? Shape.WRONG_TABLE : Shape.TABLE;
                 Node next = node(hop.table().value(), shape, hop.region(), hop.table() + " of " + hop.of());
-                line(at, next, label, way.verdict().kind());
+                line(at, next, label, path.verdict().kind());
                 label = hop.to();
                 at = next;
             }
-            line(at, end(way), label, way.verdict().kind());
+            line(at, end(path), label, path.verdict().kind());
         }
 
-        private Node end(Way way) {
-            String reason = way.verdict().reason();
-            return switch (way.verdict().kind()) {
+        private Node end(PacketPath path) {
+            String reason = path.verdict().reason();
+            return switch (path.verdict().kind()) {
                 case ARRIVES -> node("end " + reason, Shape.OWNER, "", reason);
                 case UNKNOWN -> node("end " + reason, Shape.UNKNOWN, "", reason);
                 case LOOP, BLACKHOLE, LEAVES, REACHES_ANOTHER, BLOCKED -> node("end " + reason, Shape.LOST, "", reason);

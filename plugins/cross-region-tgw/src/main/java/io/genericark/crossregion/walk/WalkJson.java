@@ -33,11 +33,11 @@ public final class WalkJson {
             Optional<String> wrong,
             List<OneHop> hops) {
 
-        static OneWay of(Way way) {
-            Source source = way.source();
+        static OneWay of(PacketPath path) {
+            Source source = path.source();
             Optional<Source.InVpc> inVpc = source instanceof Source.InVpc it ? Optional.of(it) : Optional.empty();
             return new OneWay(
-                    lower(way.direction()),
+                    lower(path.direction()),
                     source.place().region(),
                     source.place().account(),
                     inVpc.map(it -> it.vpc().value()).orElse(""),
@@ -47,12 +47,12 @@ public final class WalkJson {
                             ? outside.attachment().id().value()
                             : "",
                     texts(source.blocks()),
-                    lower(way.verdict().kind()),
-                    way.verdict().reason(),
-                    way.verdict().next(),
-                    way.verdict().conditions(),
-                    way.wrong().map(Object::toString),
-                    way.hops().stream().map(OneHop::of).toList());
+                    lower(path.verdict().kind()),
+                    path.verdict().reason(),
+                    path.verdict().next(),
+                    path.verdict().conditions(),
+                    path.wrong().map(Object::toString),
+                    path.hops().stream().map(OneHop::of).toList());
         }
     }
 
@@ -63,7 +63,7 @@ public final class WalkJson {
     }
 
     /** The document. */
-    public static String of(Walk walk) {
+    public static String of(ReachabilityCheck walk) {
         return MAPPER.writeValueAsString(new Document(
                 FORMAT,
                 walk.vip().toString(),

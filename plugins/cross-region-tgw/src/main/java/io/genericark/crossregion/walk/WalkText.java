@@ -1,8 +1,8 @@
 package io.genericark.crossregion.walk;
 
 import io.genericark.crossregion.topology.PortRange;
+import io.genericark.crossregion.walk.PacketPath.Direction;
 import io.genericark.crossregion.walk.Verdict.Kind;
-import io.genericark.crossregion.walk.Way.Direction;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -12,28 +12,28 @@ public final class WalkText {
     private WalkText() {}
 
     /** One line for each source, with the full path only if a packet does not arrive. Every line ends with a line break. */
-    public static String verdicts(Walk walk) {
+    public static String verdicts(ReachabilityCheck walk) {
         return of(walk, false);
     }
 
     /** The full path for each source. Every line ends with a line break. */
-    public static String ways(Walk walk) {
+    public static String ways(ReachabilityCheck walk) {
         return of(walk, true);
     }
 
-    private static String of(Walk walk, boolean all) {
+    private static String of(ReachabilityCheck walk, boolean all) {
         String ports = walk.ports().stream().map(PortRange::toString).collect(Collectors.joining(", "));
         StringBuilder text =
                 new StringBuilder(walk.vip() + (ports.isEmpty() ? "" : " " + ports) + " -> " + walk.owner() + "\n");
-        for (Way way : walk.ways()) {
-            boolean good = way.verdict().kind() == Kind.ARRIVES;
-            text.append(head(way));
+        for (PacketPath path : walk.ways()) {
+            boolean good = path.verdict().kind() == Kind.ARRIVES;
+            text.append(head(path));
             if (all || !good) {
-                way.hops().forEach(hop -> text.append(line(hop)));
-                way.wrong().ifPresent(table -> text.append("        first wrong: " + table + "\n"));
+                path.hops().forEach(hop -> text.append(line(hop)));
+                path.wrong().ifPresent(table -> text.append("        first wrong: " + table + "\n"));
             }
-            way.verdict().conditions().forEach(condition -> text.append("        only if " + condition + "\n"));
-            way.verdict().next().forEach(command -> text.append("        Next: " + command + "\n"));
+            path.verdict().conditions().forEach(condition -> text.append("        only if " + condition + "\n"));
+            path.verdict().next().forEach(command -> text.append("        Next: " + command + "\n"));
         }
         if (ports.isEmpty()) {
             text.append(
@@ -42,10 +42,10 @@ public final class WalkText {
         return text.append(sum(walk.ways())).toString();
     }
 
-    private static String head(Way way) {
-        String arrow = way.direction() == Direction.TO_VIP ? "from " : "back to ";
-        return "%-8s".formatted(mark(way.verdict().kind())) + arrow + way.source() + " in "
-                + way.source().place().region() + ": " + way.verdict().reason() + "\n";
+    private static String head(PacketPath path) {
+        String arrow = path.direction() == Direction.TO_VIP ? "from " : "back to ";
+        return "%-8s".formatted(mark(path.verdict().kind())) + arrow + path.source() + " in "
+                + path.source().place().region() + ": " + path.verdict().reason() + "\n";
     }
 
     private static String mark(Kind kind) {
@@ -64,15 +64,15 @@ public final class WalkText {
         return "        " + hop.table() + " of " + hop.of() + " -> " + hop.to() + "  (" + hop.rule() + ")\n";
     }
 
-    private static String sum(List<Way> ways) {
+    private static String sum(List<PacketPath> ways) {
         if (ways.isEmpty()) {
             return "No client was found.\n";
         }
         long arriving = ways.stream()
-                .filter(way -> way.verdict().kind() == Kind.ARRIVES)
+                .filter(path -> path.verdict().kind() == Kind.ARRIVES)
                 .count();
         String wrong = ways.stream()
-                .flatMap(way -> way.wrong().stream())
+                .flatMap(path -> path.wrong().stream())
                 .distinct()
                 .sorted()
                 .map(Object::toString)

@@ -1,14 +1,14 @@
 /**
  * Follows packets through the observed tables and filters, from every possible location of clients to the VIP and back. Pure.
  *
- * <p>Read {@link io.genericark.crossregion.walk.Walk} first.
+ * <p>Read {@link io.genericark.crossregion.walk.ReachabilityCheck} first.
  *
  * <ul>
- *   <li>{@code Sources} finds the {@link io.genericark.crossregion.walk.Clients}; {@code Ways} judges each of them.
+ *   <li>{@code Sources} finds the {@link io.genericark.crossregion.walk.Clients}; {@code PacketPaths} judges each of them.
  *   <li>{@code Walker} follows one packet through route tables. {@code PacketFilters} applies network ACLs and security groups to
  *       {@code Flow}s; {@code Announcements} knows what networks outside AWS learn.
  *   <li>{@code MissingRoutes} and {@code AwsCommands}: what to add.
- *   <li>{@link io.genericark.crossregion.walk.Way}, {@link io.genericark.crossregion.walk.Source},
+ *   <li>{@link io.genericark.crossregion.walk.PacketPath}, {@link io.genericark.crossregion.walk.Source},
  *       {@link io.genericark.crossregion.walk.Hop}, {@link io.genericark.crossregion.walk.Verdict}: the result.
  *   <li>{@link io.genericark.crossregion.walk.WalkText}, {@link io.genericark.crossregion.walk.WalkJson},
  *       {@link io.genericark.crossregion.walk.Picture} with {@link io.genericark.crossregion.walk.Mermaid} and

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param scripts the directory of script kits; need not exist
  * @param plugins the directories of kit jars
  * @param work the directory for the output of scripts; created when missing
- * @param letGo the directory for the release steps of resources
+ * @param releaseDir the directory for the release steps of resources
  * @param secrets the directory of secrets; need not exist
  * @param state the directory for the state that resources keep on this node; created when missing
  * @param adapters the settings for kits that are created on demand
@@ -28,7 +28,7 @@ public record HostSettings(
         Path scripts,
         PluginDirectories plugins,
         Path work,
-        Path letGo,
+        Path releaseDir,
         Path secrets,
         Path state,
         AdapterSettings adapters,

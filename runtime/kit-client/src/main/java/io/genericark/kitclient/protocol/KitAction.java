@@ -166,7 +166,7 @@ public enum KitAction {
     }
 
     /** Whether it returns the health of the resource, which is UNKNOWN when the action fails. */
-    public boolean isLook() {
+    public boolean isReadOnly() {
         return effect == Effect.REPORTS_HEALTH;
     }
 

@@ -1,7 +1,7 @@
 package io.genericark.kitclient.protocol;
 
 import io.genericark.api.KitContext;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,18 +13,18 @@ import java.util.UUID;
 public interface MarkedContext extends KitContext {
 
     /** The mark; unique on this machine. */
-    Mark runMark();
+    ProcessMarker runMark();
 
     /** The mark of this kit-host and everything that it starts; empty in a process that was not started by a node. */
-    static Optional<Mark> nodeMark() {
+    static Optional<ProcessMarker> nodeMark() {
         return Optional.ofNullable(System.getenv("ARK_GUARD"))
                 .filter(value -> !value.isEmpty())
-                .map(value -> new Mark("ARK_GUARD", value));
+                .map(value -> new ProcessMarker("ARK_GUARD", value));
     }
 
     /** Adds the mark of this node, because another node on this machine may use the same mark. This also makes a search faster. */
-    static Set<Mark> onThisNode(Mark mark) {
-        Set<Mark> marks = new HashSet<>(Set.of(mark));
+    static Set<ProcessMarker> onThisNode(ProcessMarker mark) {
+        Set<ProcessMarker> marks = new HashSet<>(Set.of(mark));
         nodeMark().ifPresent(marks::add);
         return marks;
     }
@@ -40,19 +40,19 @@ public interface MarkedContext extends KitContext {
     }
 
     /** The mark of a kit-host's action, by which the node kills its processes when the kit-host has died. */
-    static Mark runMark(String hostId, long actionId) {
-        return new Mark("ARK_RUN", hostId + "." + actionId);
+    static ProcessMarker runMark(String hostId, long actionId) {
+        return new ProcessMarker("ARK_RUN", hostId + "." + actionId);
     }
 
     /** The mark of processes that a kit-host starts outside of actions. */
-    static Mark hostMark(String hostId) {
-        return new Mark("ARK_RUN", hostId);
+    static ProcessMarker hostMark(String hostId) {
+        return new ProcessMarker("ARK_RUN", hostId);
     }
 
     /** The mark of a context; a new one when the context has none. */
-    static Mark of(KitContext ctx) {
+    static ProcessMarker of(KitContext ctx) {
         return ctx instanceof MarkedContext marked
                 ? marked.runMark()
-                : new Mark("ARK_RUN", UUID.randomUUID().toString());
+                : new ProcessMarker("ARK_RUN", UUID.randomUUID().toString());
     }
 }

@@ -135,7 +135,7 @@ enum OcfExit {
 
     /** The exit code, its meaning, and the agent's own message. */
     String sentence(String agent, ChildResult result) {
-        String said = Said.exitReason(result.err());
+        String said = FailureReason.exitReason(result.err());
         String what = agent + " " + (meaning.isEmpty() ? "runs" : meaning) + " (exit code " + result.exitCode() + ")";
         return said.isEmpty() ? what : what + ": " + said;
     }

@@ -83,7 +83,7 @@ record OcfRun(OcfAgent agent, OcfMetaData metaData, AdapterRun run) {
         String what = result.ending() == ChildResult.Ending.TIMED_OUT
                 ? action + " timed out"
                 : action + " wrote too much output";
-        String said = Said.exitReason(result.err());
+        String said = FailureReason.exitReason(result.err());
         return said.isEmpty() ? what : what + ": " + said;
     }
 }

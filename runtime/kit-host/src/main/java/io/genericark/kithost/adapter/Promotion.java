@@ -86,7 +86,7 @@ record Promotion(OcfRun calls) {
             }
             String why = score.isEmpty() ? "it has set no promotion score" : "its promotion score is " + score;
             if (calls.ctx().timeLeft().compareTo(RESERVE) <= 0) {
-                String said = Said.exitReason(seen.err());
+                String said = FailureReason.exitReason(seen.err());
                 throw new KitException(
                         KitException.Kind.BROKEN,
                         type() + " does not allow its promotion on this node",

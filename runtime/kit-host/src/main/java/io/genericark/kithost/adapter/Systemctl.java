@@ -106,7 +106,7 @@ record Systemctl(String program, AdapterRun run) {
 
     /** What it wrote to standard error, as ": text"; empty when nothing. */
     static String said(ChildResult result) {
-        String lines = Said.lastLines(result.err());
+        String lines = FailureReason.lastLines(result.err());
         return lines.isEmpty() ? "" : ": " + lines;
     }
 }

@@ -12,14 +12,14 @@ final class UnitHistory {
      * @param restarts by systemd
      * @param headless whether it has run without a main process since its start
      */
-    private record Seen(int restarts, boolean headless) {}
+    private record Observation(int restarts, boolean headless) {}
 
-    private final Map<String, Seen> last = new ConcurrentHashMap<>();
+    private final Map<String, Observation> last = new ConcurrentHashMap<>();
 
     /** Whether systemd has restarted the unit since {@link #note}. A lower count began again at 0, with a start by a command. */
     boolean isRestarted(UnitState unit) {
         int now = unit.restarts().count();
-        Seen before = last.getOrDefault(unit.id(), new Seen(now, false));
+        Observation before = last.getOrDefault(unit.id(), new Observation(now, false));
         return now > (now < before.restarts ? 0 : before.restarts);
     }
 
@@ -29,18 +29,18 @@ final class UnitHistory {
     }
 
     private boolean wasHeadless(UnitState unit) {
-        Seen before = last.get(unit.id());
+        Observation before = last.get(unit.id());
         return before != null && before.headless;
     }
 
     /** Remembers the state at a check. */
     void note(UnitState unit) {
         boolean headless = unit.isHeadless() || (unit.isActive() && wasHeadless(unit));
-        last.put(unit.id(), new Seen(unit.restarts().count(), headless));
+        last.put(unit.id(), new Observation(unit.restarts().count(), headless));
     }
 
     /** Forgets what was before, because the unit was started by a command. */
     void begin(UnitState unit) {
-        last.put(unit.id(), new Seen(unit.restarts().count(), unit.isHeadless()));
+        last.put(unit.id(), new Observation(unit.restarts().count(), unit.isHeadless()));
     }
 }

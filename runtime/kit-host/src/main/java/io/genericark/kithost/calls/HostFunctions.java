@@ -55,7 +55,7 @@ public final class HostFunctions {
             Thread.sleep(Math.max(0, arguments.path("millis").asLong(0)));
             return null;
         });
-        needing(Need.EXEC, "letGo", changing("letGo", this::letGo));
+        needing(Need.EXEC, "letGo", changing("letGo", this::addReleaseStep));
     }
 
     private void forTheMachine(ActionProcesses processes) {
@@ -140,7 +140,7 @@ public final class HostFunctions {
         return null;
     }
 
-    private @Nullable Object letGo(JsonNode arguments) {
+    private @Nullable Object addReleaseStep(JsonNode arguments) {
         List<String> argv = Arguments.texts(arguments, "argv");
         ctx.letGo(new LetGoStep(argv));
         return null;

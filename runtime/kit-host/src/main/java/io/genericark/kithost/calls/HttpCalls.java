@@ -44,10 +44,10 @@ final class HttpCalls {
     Object http(JsonNode arguments) throws KitException, InterruptedException {
         String url = Arguments.text(arguments, "url");
         String method = Arguments.text(arguments, "method", "GET");
-        Duration timeout = Blocking.within(Arguments.millis(arguments, "timeout", ANSWER_WITHIN), ctx.timeLeft());
+        Duration timeout = BlockingCalls.within(Arguments.millis(arguments, "timeout", ANSWER_WITHIN), ctx.timeLeft());
         HttpRequest request = request(url, method, arguments, timeout);
         try {
-            Optional<Map<String, Object>> answer = Blocking.call(() -> send(request), timeout);
+            Optional<Map<String, Object>> answer = BlockingCalls.call(() -> send(request), timeout);
             return answer.orElseThrow(
                     () -> failed(method, url, unanswered(method), "no answer within " + timeout.toMillis() + " ms"));
         } catch (ConnectException e) {

@@ -51,9 +51,9 @@ final class LibraryCalls {
             ctx.gate().check();
         }
         Map<String, Object> options = map(arguments.path("options"));
-        Optional<Answer> answer = Blocking.call(
+        Optional<Answer> answer = BlockingCalls.call(
                 () -> answer(library, service, operation, given, options),
-                Blocking.within(ctx.timeLeft(), ctx.timeLeft()));
+                BlockingCalls.within(ctx.timeLeft(), ctx.timeLeft()));
         KitException.Kind unanswered = changes ? KitException.Kind.INDETERMINATE : KitException.Kind.TRANSIENT;
         return answer.orElseThrow(() -> new KitException(unanswered, operation, "the action timed out", ""))
                 .value();

@@ -36,9 +36,9 @@ final class ProbeCalls {
     Object tcpConnect(JsonNode arguments) throws InterruptedException {
         String address = Arguments.text(arguments, "address");
         int port = arguments.path("port").asInt();
-        Duration timeout = Blocking.within(Arguments.millis(arguments, "timeout", CONNECT_WITHIN), ctx.timeLeft());
+        Duration timeout = BlockingCalls.within(Arguments.millis(arguments, "timeout", CONNECT_WITHIN), ctx.timeLeft());
         try {
-            return Blocking.call(() -> connects(address, port, timeout), timeout)
+            return BlockingCalls.call(() -> connects(address, port, timeout), timeout)
                     .orElse(false);
         } catch (IOException e) {
             return false;
@@ -59,13 +59,13 @@ final class ProbeCalls {
         if (!TYPES.contains(type)) {
             throw new IllegalArgumentException("type '" + type + "' is unknown; use " + String.join(", ", TYPES));
         }
-        Duration timeout = Blocking.within(Arguments.millis(arguments, "timeout", RESOLVE_WITHIN), ctx.timeLeft());
+        Duration timeout = BlockingCalls.within(Arguments.millis(arguments, "timeout", RESOLVE_WITHIN), ctx.timeLeft());
         Resolver resolver = resolver(Arguments.text(arguments, "server", ""));
         resolver.setTimeout(timeout);
         Lookup lookup = new Lookup(Name.fromString(name, Name.root), Type.value(type));
         lookup.setResolver(resolver);
         lookup.setCache(null);
-        Optional<List<String>> found = Blocking.call(() -> texts(lookup.run()), timeout);
+        Optional<List<String>> found = BlockingCalls.call(() -> texts(lookup.run()), timeout);
         boolean answered = switch (found.isPresent() ? lookup.getResult() : Lookup.TRY_AGAIN) {
             case Lookup.SUCCESSFUL, Lookup.HOST_NOT_FOUND, Lookup.TYPE_NOT_FOUND -> true;
             default -> false;

@@ -3,8 +3,8 @@ package io.genericark.kithost.calls;
 import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.Account;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.io.IOException;
@@ -34,14 +34,14 @@ final class ProcessCalls {
     private static Stream<ProcessTable.Entry> candidates(JsonNode arguments) throws KitException, IOException {
         if (Arguments.given(arguments, "tag")) {
             return MarkedProcesses.carrying(
-                            MarkedContext.onThisNode(new Mark("ARK_TAG", Arguments.text(arguments, "tag"))))
+                            MarkedContext.onThisNode(new ProcessMarker("ARK_TAG", Arguments.text(arguments, "tag"))))
                     .stream()
-                    .map(ProcessTable::look)
+                    .map(ProcessTable::read)
                     .flatMap(Optional::stream);
         }
         if (Arguments.given(arguments, "pidFile")) {
             Long pid = pid(Path.of(Arguments.text(arguments, "pidFile")));
-            return pid == null ? Stream.of() : ProcessTable.look(pid).stream();
+            return pid == null ? Stream.of() : ProcessTable.read(pid).stream();
         }
         return ProcessTable.all().stream();
     }
@@ -98,7 +98,7 @@ final class ProcessCalls {
         if (isOneOfUs(pid)) {
             throw refused(Long.toString(pid), "it is the kit-host itself or one of its parents");
         }
-        if (ProcessTable.look(pid).isEmpty()) {
+        if (ProcessTable.read(pid).isEmpty()) {
             return false; // a zombie would accept the signal
         }
         return switch (Signals.process(pid, signal)) {

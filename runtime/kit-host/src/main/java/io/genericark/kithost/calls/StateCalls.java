@@ -4,7 +4,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.durable.DamagedRecordException;
 import io.genericark.durable.DurableFile;
-import io.genericark.durable.Stored;
+import io.genericark.durable.ReadResult;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -71,8 +71,8 @@ final class StateCalls {
     private ObjectNode read(DurableFile file) throws KitException, IOException {
         try {
             return switch (file.read()) {
-                case Stored.Absent<byte[]>() -> JSON.createObjectNode();
-                case Stored.Present<byte[]>(byte[] content) -> (ObjectNode) JSON.readTree(content);
+                case ReadResult.Absent<byte[]>() -> JSON.createObjectNode();
+                case ReadResult.Present<byte[]>(byte[] content) -> (ObjectNode) JSON.readTree(content);
             };
         } catch (DamagedRecordException e) {
             throw new KitException(

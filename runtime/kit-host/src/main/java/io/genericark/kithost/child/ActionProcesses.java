@@ -5,9 +5,9 @@ import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.Account;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.NewProcesses;
+import io.genericark.process.ProcessMarker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class ActionProcesses {
     private final KitContext ctx;
     private final KitAction action;
     private final Path directory;
-    private final Mark run;
+    private final ProcessMarker run;
     private volatile boolean used;
 
     /**
@@ -118,7 +118,7 @@ public final class ActionProcesses {
     }
 
     private void endLeftovers(boolean answered, NewProcesses started) {
-        if (answered && action.isLook()) {
+        if (answered && action.isReadOnly()) {
             endLeftoversOfCheck(started);
         } else if (!answered || !action.leavesProcesses()) {
             MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
@@ -130,8 +130,8 @@ public final class ActionProcesses {
      * mark of the node, and ends with the next release.
      */
     private void endLeftoversOfCheck(NewProcesses started) {
-        Set<Mark> marks = new HashSet<>(MarkedContext.onThisNode(run));
-        marks.add(new Mark("ARK_TAG", ctx.tag()));
+        Set<ProcessMarker> marks = new HashSet<>(MarkedContext.onThisNode(run));
+        marks.add(new ProcessMarker("ARK_TAG", ctx.tag()));
         MarkedProcesses.killAll(marks, started, END_WITHIN);
     }
 

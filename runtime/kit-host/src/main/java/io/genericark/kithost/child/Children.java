@@ -4,7 +4,7 @@ import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.Boottime;
 import io.genericark.process.ControlGroups;
 import io.genericark.process.LoginScopes;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.Signals;
 import io.genericark.process.Uninterruptibly;
 import java.io.File;
@@ -43,7 +43,7 @@ public final class Children {
     private static final File NULL = new File("/dev/null");
 
     private final Path outputDirectory;
-    private final Mark ownMark;
+    private final ProcessMarker ownMark;
     private final Optional<LoginWatch> logins =
             MarkedContext.nodeMark().map(LoginScopes::new).map(LoginWatch::new);
     private final Set<Long> groups = ConcurrentHashMap.newKeySet();
@@ -54,18 +54,18 @@ public final class Children {
      * @param outputDirectory directory for their output; created when missing
      * @param ownMark identifies children that belong to no action after this process has died
      */
-    public Children(Path outputDirectory, Mark ownMark) {
+    public Children(Path outputDirectory, ProcessMarker ownMark) {
         this.outputDirectory = outputDirectory.toAbsolutePath();
         this.ownMark = ownMark;
     }
 
     /** From now on limits the size of the output files of services. */
-    public void limitOutput(Mark node) throws IOException {
+    public void limitOutput(ProcessMarker node) throws IOException {
         OutputLimit.of(outputDirectory, node).watch();
     }
 
     /** The mark for a child that belongs to no action. */
-    public Mark ownMark() {
+    public ProcessMarker ownMark() {
         return ownMark;
     }
 

@@ -2,7 +2,7 @@ package io.genericark.kithost.child;
 
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.process.ControlGroups;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +38,8 @@ final class Containment {
         return marks(command).filter(ControlGroups::isEmpty).isPresent();
     }
 
-    private static Optional<List<Mark>> marks(Children.Command command) {
-        Optional<Mark> node = MarkedContext.nodeMark();
+    private static Optional<List<ProcessMarker>> marks(Children.Command command) {
+        Optional<ProcessMarker> node = MarkedContext.nodeMark();
         boolean survivesTheShell = Stream.of(command.environment(), command.secretEnvironment())
                 .map(Map::keySet)
                 .flatMap(Set::stream)
@@ -47,11 +47,11 @@ final class Containment {
         if (node.isEmpty() || !survivesTheShell) {
             return Optional.empty();
         }
-        List<Mark> marks = new ArrayList<>(List.of(node.get()));
+        List<ProcessMarker> marks = new ArrayList<>(List.of(node.get()));
         for (String name : INNER) {
             String value = command.environment().get(name);
             if (value != null) {
-                marks.add(new Mark(name, value));
+                marks.add(new ProcessMarker(name, value));
             }
         }
         return Optional.of(marks);

@@ -10,14 +10,14 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class LoginWatch {
 
-    private static final long BETWEEN_LOOKS_NANOS = 10_000_000;
+    private static final long BETWEEN_CHECKS_NANOS = 10_000_000;
     private static final long AFTERWARDS_NANOS = 1_000_000_000;
 
     private final LoginScopes scopes;
     private int children; // under this
     private long endNanos; // under this
     private boolean watching; // under this
-    private boolean owesALook; // under this
+    private boolean isRescanPending; // under this
 
     LoginWatch(LoginScopes scopes) {
         this.scopes = scopes;
@@ -39,7 +39,7 @@ final class LoginWatch {
      */
     synchronized void end(boolean groupIsEmpty) {
         children--;
-        owesALook = true;
+        isRescanPending = true;
         if (!groupIsEmpty) {
             endNanos = Boottime.nanos() + AFTERWARDS_NANOS;
         }
@@ -48,13 +48,13 @@ final class LoginWatch {
     private void watch() {
         while (goesOn()) {
             scopes.bringBack();
-            LockSupport.parkNanos(BETWEEN_LOOKS_NANOS);
+            LockSupport.parkNanos(BETWEEN_CHECKS_NANOS);
         }
     }
 
     private synchronized boolean goesOn() {
-        watching = children > 0 || owesALook || Boottime.nanos() < endNanos;
-        owesALook = false;
+        watching = children > 0 || isRescanPending || Boottime.nanos() < endNanos;
+        isRescanPending = false;
         return watching;
     }
 }

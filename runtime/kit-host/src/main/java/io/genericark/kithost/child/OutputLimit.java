@@ -1,7 +1,7 @@
 package io.genericark.kithost.child;
 
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * @param node the mark of all processes that write there
  * @param maxBytes the limit for one file
  */
-record OutputLimit(Path directory, Mark node, long maxBytes) {
+record OutputLimit(Path directory, ProcessMarker node, long maxBytes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutputLimit.class);
     private static final long INTERVAL_NANOS = 10_000_000_000L;
@@ -33,7 +33,7 @@ record OutputLimit(Path directory, Mark node, long maxBytes) {
     /**
      * Derives the limit from the size of the file system, which is usually small and in memory.
      */
-    static OutputLimit of(Path directory, Mark node) throws IOException {
+    static OutputLimit of(Path directory, ProcessMarker node) throws IOException {
         long all = Files.getFileStore(PrivateDirectory.make(directory)).getTotalSpace();
         return new OutputLimit(directory, node, Math.clamp(all / PARTS, SHORTEST_BYTES, Output.MAX_BYTES));
     }

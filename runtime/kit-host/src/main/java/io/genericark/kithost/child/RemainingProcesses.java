@@ -1,8 +1,8 @@
 package io.genericark.kithost.child;
 
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.process.ProcessTable;
 import io.genericark.process.Signals;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public record RemainingProcesses(List<String> ended, List<String> left) {
     private static final Duration BY_ITSELF = Duration.ofSeconds(2);
     private static final Duration WHEN_ASKED = Duration.ofSeconds(10);
     private static final Duration BY_FORCE = Duration.ofSeconds(2);
-    private static final long BETWEEN_LOOKS_MILLIS = 20;
+    private static final long BETWEEN_CHECKS_MILLIS = 20;
 
     /** Copies. */
     public RemainingProcesses {
@@ -39,8 +39,9 @@ public record RemainingProcesses(List<String> ended, List<String> left) {
      * @param timeLeft the time that the action has left; split between waiting, SIGTERM and SIGKILL
      * @throws InterruptedException when the action was stopped
      */
-    public static RemainingProcesses end(Mark node, String tag, Duration timeLeft) throws InterruptedException {
-        Set<Mark> marks = Set.of(node, new Mark("ARK_TAG", tag));
+    public static RemainingProcesses end(ProcessMarker node, String tag, Duration timeLeft)
+            throws InterruptedException {
+        Set<ProcessMarker> marks = Set.of(node, new ProcessMarker("ARK_TAG", tag));
         Duration patience = timeLeft.dividedBy(4);
         List<Long> running = await(marks, shorter(BY_ITSELF, patience));
         if (running.isEmpty()) {
@@ -60,11 +61,11 @@ public record RemainingProcesses(List<String> ended, List<String> left) {
     }
 
     /** Waits until all have ended or the time is over, and returns those that still run. */
-    private static List<Long> await(Set<Mark> marks, Duration longest) throws InterruptedException {
+    private static List<Long> await(Set<ProcessMarker> marks, Duration longest) throws InterruptedException {
         long end = Boottime.nanos() + longest.toNanos();
         List<Long> running = MarkedProcesses.carrying(marks);
         while (!running.isEmpty() && Boottime.nanos() < end) {
-            Thread.sleep(BETWEEN_LOOKS_MILLIS);
+            Thread.sleep(BETWEEN_CHECKS_MILLIS);
             running = MarkedProcesses.carrying(marks);
         }
         return running;
@@ -72,7 +73,7 @@ public record RemainingProcesses(List<String> ended, List<String> left) {
 
     private static List<String> names(List<Long> pids) {
         return pids.stream()
-                .map(pid -> ProcessTable.look(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")")
+                .map(pid -> ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")")
                 .collect(Collectors.toList());
     }
 }

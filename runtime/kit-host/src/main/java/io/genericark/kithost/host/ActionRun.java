@@ -19,7 +19,7 @@ import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.RemainingProcesses;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import io.genericark.release.ReleaseFiles;
 import io.genericark.release.ReleaseSteps;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class ActionRun implements HostContext {
     private final Rights rights;
     private final Masking masking = new Masking();
     private final Logger log;
-    private final List<LetGoStep> letGo = new CopyOnWriteArrayList<>();
+    private final List<LetGoStep> releaseSteps = new CopyOnWriteArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable Outcome> stopped = new AtomicReference<>();
     private volatile RemainingProcesses leftovers = RemainingProcesses.NONE;
@@ -91,7 +91,7 @@ final class ActionRun implements HostContext {
         boolean removed = request.action() == KitAction.REMOVE && answer.outcome() == Outcome.OK;
         boolean kitWasCalled = parameters != null;
         if (removed || (answer.outcome() == Outcome.NOT_STARTED && kitWasCalled)) {
-            forgetLetGo();
+            forgetRelease();
         }
         stopped.compareAndSet(null, Outcome.CANCELLED); // closes the gate for threads that the kit left behind
         return finished(answer, elapsed().toMillis());
@@ -106,7 +106,7 @@ final class ActionRun implements HostContext {
                     .forEach(frame -> log.warn("did not stop at {}", frame));
         }
         Outcome cause = stopped.get();
-        boolean unanswered = cause == Outcome.TIMED_OUT && isLook() && unendedCheck == Outcome.UNANSWERED;
+        boolean unanswered = cause == Outcome.TIMED_OUT && isReadOnly() && unendedCheck == Outcome.UNANSWERED;
         Outcome outcome = cause == null ? Outcome.TIMED_OUT : cause;
         return finished(
                 KitCall.Answer.of(
@@ -148,7 +148,7 @@ final class ActionRun implements HostContext {
 
     /** After a successful remove, stops whatever of the resource still runs on this node. */
     private KitCall.Answer withoutLeftovers(KitCall.Answer answer) throws InterruptedException {
-        Optional<Mark> node = MarkedContext.nodeMark();
+        Optional<ProcessMarker> node = MarkedContext.nodeMark();
         if (node.isEmpty()) {
             return answer;
         }
@@ -183,15 +183,15 @@ final class ActionRun implements HostContext {
             String why = cause == Outcome.TIMED_OUT
                     ? request.action().word() + " took longer than " + request.timeoutMillis() + " ms"
                     : request.action().word() + " was cancelled";
-            Outcome outcome = cause == Outcome.TIMED_OUT && isLook() ? unendedCheck : cause;
+            Outcome outcome = cause == Outcome.TIMED_OUT && isReadOnly() ? unendedCheck : cause;
             return KitCall.Answer.of(outcome, said.isEmpty() ? why : why + " (" + said + ")");
         }
         Outcome outcome = thrown instanceof KitException e ? Outcome.of(e.kind()) : Outcome.BROKEN;
-        return KitCall.Answer.of(isLook() ? Outcome.UNKNOWN : outcome, said);
+        return KitCall.Answer.of(isReadOnly() ? Outcome.UNKNOWN : outcome, said);
     }
 
-    private boolean isLook() {
-        return request.action().isLook();
+    private boolean isReadOnly() {
+        return request.action().isReadOnly();
     }
 
     private FromHost.Finished finished(KitCall.Answer given, long millis) {
@@ -302,13 +302,16 @@ final class ActionRun implements HostContext {
                     "a release step contains the value of a secret parameter, which every user of this"
                             + " machine could read. Next: make the step read the value from its file");
         }
-        letGo.add(step);
+        releaseSteps.add(step);
         try {
-            new ReleaseFiles(settings.letGo())
+            new ReleaseFiles(settings.releaseDir())
                     .write(
                             request.tag(),
                             new ReleaseSteps(
-                                    letGo.stream().map(LetGoStep::command).toList(), request.releaseMillis()));
+                                    releaseSteps.stream()
+                                            .map(LetGoStep::command)
+                                            .toList(),
+                                    request.releaseMillis()));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "nothing was started, because the release step that would stop it cannot be saved: "
@@ -323,15 +326,15 @@ final class ActionRun implements HostContext {
             return;
         }
         try {
-            new ReleaseFiles(settings.letGo()).declare(request.tag(), request.releaseMillis());
+            new ReleaseFiles(settings.releaseDir()).declare(request.tag(), request.releaseMillis());
         } catch (IOException e) {
             log.warn("cannot save the release timeout for the guard: {}", e.toString());
         }
     }
 
-    private void forgetLetGo() {
+    private void forgetRelease() {
         try {
-            new ReleaseFiles(settings.letGo()).remove(request.tag());
+            new ReleaseFiles(settings.releaseDir()).remove(request.tag());
         } catch (IOException e) {
             log.warn("cannot delete the release steps, which are no longer needed: {}", e.toString());
         }
@@ -378,7 +381,7 @@ final class ActionRun implements HostContext {
     }
 
     @Override
-    public Mark runMark() {
+    public ProcessMarker runMark() {
         return MarkedContext.runMark(hostId, request.actionId());
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Host {
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
     private static final Duration ENGINE_IDLE = Duration.ofSeconds(30);
 
     /** How long a stopped action may take to end before the process exits. */
@@ -117,7 +117,7 @@ public final class Host {
         });
         Thread.ofPlatform().name("watch-scripts").daemon().start(() -> {
             while (true) {
-                LockSupport.parkNanos(LOOK_EVERY.toNanos());
+                LockSupport.parkNanos(CHECK_EVERY.toNanos());
                 if (catalogue.hasChanged()) {
                     var _ = read().handle((ready, e) -> true).join();
                 }
@@ -194,7 +194,7 @@ public final class Host {
             run.log().warn("cannot tell the guard that an action runs: {}", e.toString());
         }
         FromHost.Finished finished = run.perform(catalogue);
-        boolean leftNoCall = run.request().action().isLook() && finished.outcome() == Outcome.HEALTHY;
+        boolean leftNoCall = run.request().action().isReadOnly() && finished.outcome() == Outcome.HEALTHY;
         try {
             calls.end(leftNoCall ? 0 : endOfCallsSentNow());
         } catch (IOException e) {

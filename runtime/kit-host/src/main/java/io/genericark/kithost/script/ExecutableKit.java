@@ -169,9 +169,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     @Override
     void announce(KitContext ctx) {
-        Path letGo = location.resolve("letgo");
-        if (Files.isExecutable(letGo)) {
-            ctx.letGo(LetGoStep.of(letGo.toString(), "-t", ctx.tag(), "-i", ctx.id()));
+        Path releaseDir = location.resolve("letgo");
+        if (Files.isExecutable(releaseDir)) {
+            ctx.letGo(LetGoStep.of(releaseDir.toString(), "-t", ctx.tag(), "-i", ctx.id()));
         }
     }
 

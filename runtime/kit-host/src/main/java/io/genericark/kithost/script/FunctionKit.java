@@ -95,7 +95,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         } catch (KitException e) {
             String why = "the file cannot be loaded: " + e.getMessage();
             throw switch (e.kind()) {
-                case TRANSIENT, INDETERMINATE -> new Undecided(why, e);
+                case TRANSIENT, INDETERMINATE -> new LoadTimeoutException(why, e);
                 case DENIED, BROKEN, NOT_STARTED -> new IllegalArgumentException(why, e);
             };
         }

@@ -111,11 +111,11 @@ public final class ScriptKits {
         List<Path> entries = entries();
         loaded.keySet().retainAll(entries.stream().map(ScriptKits::name).toList());
         for (Path entry : entries) {
-            look(entry, copy);
+            rescan(entry, copy);
         }
         for (Path entry : entries) {
             if (!isUndecided(entry)) {
-                look(entry, copy); // now with the helpers, which are part of the versions of kits
+                rescan(entry, copy); // now with the helpers, which are part of the versions of kits
             }
         }
         again = loaded.values().stream().anyMatch(LoadedScript::undecided) ? again.next() : Again.NEVER;
@@ -128,12 +128,12 @@ public final class ScriptKits {
     }
 
     /** Loads an entry if it has changed. */
-    private void look(Path entry, Path copy) {
+    private void rescan(Path entry, Path copy) {
         LoadedScript before = loaded.get(name(entry));
-        loaded.put(name(entry), look(entry, copy, before));
+        loaded.put(name(entry), rescan(entry, copy, before));
     }
 
-    private LoadedScript look(Path entry, Path copy, @Nullable LoadedScript before) {
+    private LoadedScript rescan(Path entry, Path copy, @Nullable LoadedScript before) {
         Optional<String> unnamed = FileName.problem(entry);
         if (unnamed.isPresent()) {
             return LoadedScript.refused(entry.toString(), copy, LoadedScript.Version.NONE, unnamed.get());

@@ -96,7 +96,7 @@ final class ScriptLoader {
             return kit(entry, copy)
                     .map(kit -> LoadedScript.kit(new FoundKit(kit, entry.toString(), version.hash()), copy, version))
                     .orElse(LoadedScript.helper(entry.toString(), copy, version));
-        } catch (Undecided e) {
+        } catch (LoadTimeoutException e) {
             return LoadedScript.undecided(entry.toString(), copy, version, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             return LoadedScript.refused(entry.toString(), copy, version, String.valueOf(e.getMessage()));

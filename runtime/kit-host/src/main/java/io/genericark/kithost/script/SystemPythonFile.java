@@ -5,8 +5,8 @@ import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.Children;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import io.genericark.text.BoundedLines;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +62,7 @@ final class SystemPythonFile implements ScriptFile {
 
     @Override
     public String describe() throws KitException {
-        Mark mark = children.ownMark();
+        ProcessMarker mark = children.ownMark();
         Map<String, String> environment = new HashMap<>();
         mark.putInto(environment);
         Children.Command command =

@@ -80,7 +80,7 @@ class ConformanceTest {
                 Map.of("info", Integer.toString(FreePort.next())),
                 Map.of("info", Integer.toString(FreePort.next())));
 
-        var results = run(subject, Promises.all());
+        var results = run(subject, ContractTests.all());
 
         assertThat(failed(results)).as("%s", results).isEmpty();
         assertThat(results)
@@ -198,7 +198,7 @@ class ConformanceTest {
             export function recover(ctx) {}
             """.formatted(directory.resolve("flag")));
 
-        var results = run(Subject.of("faulty", Map.of(), scripts, directory), Promises.all());
+        var results = run(Subject.of("faulty", Map.of(), scripts, directory), ContractTests.all());
 
         assertThat(failed(results))
                 .contains("described", "remove-unknown", "restore-twice", "remove-twice", "let-go", "secrets")
@@ -244,10 +244,10 @@ class ConformanceTest {
         var scripts = Files.createDirectories(directory.resolve("scripts"));
         Files.writeString(scripts.resolve("half.js"), "export function restore(ctx) {}");
 
-        assertThatThrownBy(() -> run(Subject.of("half.js", Map.of(), scripts, directory), Promises.all()))
+        assertThatThrownBy(() -> run(Subject.of("half.js", Map.of(), scripts, directory), ContractTests.all()))
                 .isInstanceOf(Conformance.Unusable.class)
                 .hasMessageContaining("remove is missing");
-        assertThatThrownBy(() -> run(Subject.of("none", Map.of(), scripts, directory), Promises.all()))
+        assertThatThrownBy(() -> run(Subject.of("none", Map.of(), scripts, directory), ContractTests.all()))
                 .isInstanceOf(Conformance.Unusable.class)
                 .hasMessageContaining("there is no kit none");
     }
@@ -322,13 +322,13 @@ class ConformanceTest {
                 subject.python());
     }
 
-    private static List<Promise> only(String... names) {
-        return Promises.all().stream()
-                .filter(promise -> List.of(names).contains(promise.name()))
+    private static List<ContractTest> only(String... names) {
+        return ContractTests.all().stream()
+                .filter(test -> List.of(names).contains(test.name()))
                 .toList();
     }
 
-    private List<Result> run(Subject subject, List<Promise> promises) throws Exception {
+    private List<Result> run(Subject subject, List<ContractTest> promises) throws Exception {
         var heard = new ArrayList<Result>();
         var work = Files.createTempDirectory(directory, "work");
         var results = Conformance.run(subject, promises, work, heard::add);

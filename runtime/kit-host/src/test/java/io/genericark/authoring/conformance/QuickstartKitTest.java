@@ -35,8 +35,8 @@ class QuickstartKitTest {
 
     private void assertKeeps(List<String> names) throws Exception {
         var scripts = writtenByThePage();
-        var promises = Promises.all().stream()
-                .filter(promise -> names.contains(promise.name()))
+        var promises = ContractTests.all().stream()
+                .filter(test -> names.contains(test.name()))
                 .toList();
         var subject =
                 Subject.of("hello", Map.of("port", Integer.toString(FreePort.next())), scripts, home.resolve("none"));

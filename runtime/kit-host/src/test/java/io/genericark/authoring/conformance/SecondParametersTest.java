@@ -50,7 +50,7 @@ class SecondParametersTest {
         var data = Map.of("data", "/srv/db");
 
         assertThatThrownBy(() -> SecondParameters.of(List.of(PORT, DATA), subject(data, Map.of())))
-                .isInstanceOf(Promise.NotTried.class)
+                .isInstanceOf(ContractTest.NotTried.class)
                 .hasMessageContaining("would have the same data")
                 .hasMessageContaining("--second NAME=VALUE");
         assertThat(SecondParameters.of(List.of(DATA), subject(data, Map.of("data", "/srv/db2"))))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.authoring.Scratch;
 import io.genericark.authoring.conformance.Conformance;
-import io.genericark.authoring.conformance.Promise;
-import io.genericark.authoring.conformance.Promises;
+import io.genericark.authoring.conformance.ContractTest;
+import io.genericark.authoring.conformance.ContractTests;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
@@ -49,7 +49,7 @@ class KitTemplateTest {
     void aKitInPythonKeepsEveryPromiseOnTheSystemsPython() throws Exception {
         KitTemplate.PYTHON.write(NAMES, directory);
 
-        assertKept(test(inPython(Python.SYSTEM), Promises.all()));
+        assertKept(test(inPython(Python.SYSTEM), ContractTests.all()));
     }
 
     @Test
@@ -59,9 +59,9 @@ class KitTemplateTest {
 
         assertKept(test(
                 inPython(Python.GRAALPY),
-                Promises.all().stream()
-                        .filter(promise ->
-                                !List.of("described", "host-replaced", "let-go").contains(promise.name()))
+                ContractTests.all().stream()
+                        .filter(test ->
+                                !List.of("described", "host-replaced", "let-go").contains(test.name()))
                         .toList()));
     }
 
@@ -99,7 +99,7 @@ class KitTemplateTest {
                         List.of(),
                         Optional.empty(),
                         Python.AUTO),
-                Promises.all()));
+                ContractTests.all()));
     }
 
     @Test
@@ -156,7 +156,7 @@ class KitTemplateTest {
     }
 
     private void assertKeepsEveryPromise() throws Exception {
-        assertKept(test(inPython(Python.AUTO), Promises.all()));
+        assertKept(test(inPython(Python.AUTO), ContractTests.all()));
     }
 
     private Subject inPython(Python python) {
@@ -174,7 +174,7 @@ class KitTemplateTest {
                 python);
     }
 
-    private List<Result> test(Subject subject, List<Promise> promises) throws Exception {
+    private List<Result> test(Subject subject, List<ContractTest> promises) throws Exception {
         return Conformance.run(subject, promises, Files.createDirectories(directory.resolve(".work")), result -> {});
     }
 

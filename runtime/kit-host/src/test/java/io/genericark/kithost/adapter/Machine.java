@@ -10,7 +10,7 @@ import io.genericark.api.LetGoStep;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.AdapterSettings;
 import io.genericark.kithost.child.Children;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +45,8 @@ record Machine(Path directory) {
 
     Adapters adapters() {
         return new Adapters(
-                settings(), new Children(directory.resolve("output"), new Mark("ARK_RUN", directory.toString())));
+                settings(),
+                new Children(directory.resolve("output"), new ProcessMarker("ARK_RUN", directory.toString())));
     }
 
     RecoveryKit kit(String name) throws KitException, InterruptedException {

@@ -3,8 +3,8 @@ package io.genericark.kithost.child;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class OutputLimitTest {
 
-    private final Mark node = new Mark("ARK_TEST", UUID.randomUUID().toString());
+    private final ProcessMarker node =
+            new ProcessMarker("ARK_TEST", UUID.randomUUID().toString());
 
     @TempDir
     Path directory;

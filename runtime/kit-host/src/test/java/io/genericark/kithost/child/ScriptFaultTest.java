@@ -2,7 +2,7 @@ package io.genericark.kithost.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -52,7 +52,8 @@ class ScriptFaultTest {
         Path script = directory.resolve("restore");
         Files.writeString(script, text.replace('~', '\n').replace('%', '\r') + "\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Children children = new Children(directory.resolve("output"), new Mark("ARK_RUN", directory.toString()));
+        Children children =
+                new Children(directory.resolve("output"), new ProcessMarker("ARK_RUN", directory.toString()));
         ChildResult result = children.run(new Children.Command(
                 List.of(script.toString()), directory, Map.of(), "restore", Duration.ofSeconds(30)));
         return ScriptFault.of(script.toString(), result);

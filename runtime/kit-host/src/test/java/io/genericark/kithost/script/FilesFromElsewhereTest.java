@@ -6,7 +6,7 @@ import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -185,7 +185,7 @@ class FilesFromElsewhereTest {
     }
 
     private void load() {
-        Children children = new Children(root.resolve("output"), new Mark("ARK_RUN", root.toString()));
+        Children children = new Children(root.resolve("output"), new ProcessMarker("ARK_RUN", root.toString()));
         new ScriptKits(scripts, children, Python.SYSTEM, root.resolve("copies"))
                 .load(
                         (FoundKit kit) -> summaries.put(

@@ -9,7 +9,7 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.api.RecoveryKitContract;
 import io.genericark.authoring.Scratch;
 import io.genericark.authoring.conformance.Conformance;
-import io.genericark.authoring.conformance.Promises;
+import io.genericark.authoring.conformance.ContractTests;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
@@ -17,8 +17,8 @@ import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.SampleKits;
 import io.genericark.kithost.child.Children;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
 
     private static ScriptKits scriptKits(Python python) {
         Path output = untilTheEnd().directory();
-        Mark run = new Mark("ARK_RUN", output.toString());
+        ProcessMarker run = new ProcessMarker("ARK_RUN", output.toString());
         return new ScriptKits(SampleKits.DIRECTORY, new Children(output, run), python, output.resolve("copies"));
     }
 
@@ -171,7 +171,7 @@ abstract class SampleKitContract extends RecoveryKitContract {
                 pidFile,
                 python);
 
-        List<Result> results = Conformance.run(subject, Promises.all(), work, result -> {});
+        List<Result> results = Conformance.run(subject, ContractTests.all(), work, result -> {});
 
         assertThat(results).noneMatch(result -> result.verdict() == Verdict.FAIL);
         assertThat(results)
@@ -182,6 +182,6 @@ abstract class SampleKitContract extends RecoveryKitContract {
 
     @Override
     protected void breakResource() throws Exception {
-        MarkedProcesses.killAll(new Mark("ARK_TAG", tag), Duration.ofSeconds(10));
+        MarkedProcesses.killAll(new ProcessMarker("ARK_TAG", tag), Duration.ofSeconds(10));
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.KitException;
 import io.genericark.kithost.child.Children;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class ScriptEnginesTest {
     }
 
     private void assertStopsAndStartsAgain(ScriptFile file, String language) throws IOException, KitException {
-        var children = new Children(directory.resolve("output"), new Mark("ARK_TEST", directory.toString()));
+        var children = new Children(directory.resolve("output"), new ProcessMarker("ARK_TEST", directory.toString()));
         var kit = FunctionKit.load(file, "web", directory, children).orElseThrow();
         var description = file.describe();
         for (var round = 0; round < 3; round++) {

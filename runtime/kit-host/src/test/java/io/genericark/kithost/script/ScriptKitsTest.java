@@ -7,7 +7,7 @@ import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class ScriptKitsTest {
     @BeforeEach
     void make() throws IOException {
         scripts = Files.createDirectory(root.resolve("scripts"));
-        Children children = new Children(root.resolve("output"), new Mark("ARK_RUN", root.toString()));
+        Children children = new Children(root.resolve("output"), new ProcessMarker("ARK_RUN", root.toString()));
         kits = new ScriptKits(scripts, children, Python.SYSTEM, root.resolve("copies"));
     }
 

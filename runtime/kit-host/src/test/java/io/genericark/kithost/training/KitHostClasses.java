@@ -12,7 +12,7 @@ import io.genericark.kitclient.protocol.ToHost;
 import io.genericark.kitclient.protocol.Wire;
 import io.genericark.process.Boottime;
 import io.genericark.process.ClassArchives.Role;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class KitHostClasses {
                 AdapterSettings.usual(work.resolve("work"), work.resolve("state")),
                 AMPLE,
                 Python.GRAALPY);
-        KitHostLaunch usual = KitHostLaunch.ofThisJvm(settings, new Mark("ARK_GUARD", "training"));
+        KitHostLaunch usual = KitHostLaunch.ofThisJvm(settings, new ProcessMarker("ARK_GUARD", "training"));
         List<String> options = new ArrayList<>(usual.jvmOptions());
         options.add(option);
         return new KitHostLaunch(usual.java(), options, usual.classPath(), settings, usual.guard());

@@ -56,16 +56,16 @@ final class ArgumentWatch implements AutoCloseable {
 
     private void watch() {
         while (!closed && seen == null) {
-            look();
+            poll();
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
-    private void look() {
+    private void poll() {
         try (DirectoryStream<Path> directories = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path directory : directories) {
                 if (!ours.contains(Long.valueOf(String.valueOf(directory.getFileName())))) {
-                    look(directory);
+                    poll(directory);
                 }
             }
         } catch (IOException e) {
@@ -73,7 +73,7 @@ final class ArgumentWatch implements AutoCloseable {
         }
     }
 
-    private void look(Path directory) {
+    private void poll(Path directory) {
         try {
             String arguments = new String(Files.readAllBytes(directory.resolve("cmdline")), StandardCharsets.UTF_8);
             secrets.forEach((name, value) -> {

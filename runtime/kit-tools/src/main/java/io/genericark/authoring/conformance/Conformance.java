@@ -23,12 +23,12 @@ public final class Conformance {
      * @return all results
      * @throws Unusable when the kit cannot be loaded
      */
-    public static List<Result> run(Subject subject, List<Promise> promises, Path directory, Consumer<Result> heard)
+    public static List<Result> run(Subject subject, List<ContractTest> promises, Path directory, Consumer<Result> heard)
             throws Unusable, IOException, InterruptedException {
         List<Result> results = new ArrayList<>();
-        try (Bench bench = Bench.open(subject, directory)) {
-            for (Promise promise : promises) {
-                Result result = tried(promise, bench);
+        try (KitFixture fixture = KitFixture.open(subject, directory)) {
+            for (ContractTest test : promises) {
+                Result result = tried(test, fixture);
                 results.add(result);
                 heard.accept(result);
             }
@@ -45,17 +45,17 @@ public final class Conformance {
         }
     }
 
-    private static Result tried(Promise promise, Bench bench) throws InterruptedException {
+    private static Result tried(ContractTest test, KitFixture fixture) throws InterruptedException {
         long began = System.nanoTime();
-        Ending ending = ending(promise, bench);
-        String dirty = bench.clear();
+        Ending ending = ending(test, fixture);
+        String dirty = fixture.clear();
         if (ending.verdict == Verdict.PASS && !dirty.isEmpty()) {
             ending = new Ending(
                     Verdict.FAIL, "cleaning up after the test failed: " + dirty, "make remove stop everything");
         }
         return new Result(
-                promise.name(),
-                promise.sentence(),
+                test.name(),
+                test.sentence(),
                 ending.verdict,
                 ending.text,
                 ending.next,
@@ -64,12 +64,12 @@ public final class Conformance {
 
     private record Ending(Verdict verdict, String text, String next) {}
 
-    private static Ending ending(Promise promise, Bench bench) throws InterruptedException {
+    private static Ending ending(ContractTest test, KitFixture fixture) throws InterruptedException {
         try {
-            return new Ending(Verdict.PASS, promise.trial().on(bench), "");
-        } catch (Promise.Broken e) {
+            return new Ending(Verdict.PASS, test.trial().on(fixture), "");
+        } catch (ContractTest.Broken e) {
             return new Ending(Verdict.FAIL, String.valueOf(e.getMessage()), e.next());
-        } catch (Promise.NotTried e) {
+        } catch (ContractTest.NotTried e) {
             return new Ending(Verdict.SKIP, String.valueOf(e.getMessage()), "");
         } catch (TrialHost.Lost e) {
             return new Ending(

@@ -3,7 +3,7 @@ package io.genericark.authoring.conformance;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.authoring.KitChoice;
-import io.genericark.authoring.conformance.Promise.Broken;
+import io.genericark.authoring.conformance.ContractTest.Broken;
 import io.genericark.kitclient.TrialHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import java.util.List;
@@ -14,8 +14,8 @@ final class Description {
 
     private Description() {}
 
-    static String isCompleteAndStable(Bench bench) throws Exception {
-        KitInfo kit = bench.kit();
+    static String isCompleteAndStable(KitFixture fixture) throws Exception {
+        KitInfo kit = fixture.kit();
         KitDescriptor said = kit.descriptor();
         if (said.summary().isBlank()) {
             throw new Broken("the kit has no summary", "describe in one sentence what it puts in service");
@@ -29,7 +29,7 @@ final class Description {
                     "parameters without help: " + String.join(", ", helpless),
                     "describe what each one does, and its unit");
         }
-        Optional<KitInfo> again = again(bench);
+        Optional<KitInfo> again = again(fixture);
         if (!again.equals(Optional.of(kit))) {
             throw new Broken(
                     "loaded a second time, the kit describes itself differently: "
@@ -39,15 +39,15 @@ final class Description {
         return said.parameters().size() + " parameters";
     }
 
-    private static Optional<KitInfo> again(Bench bench) throws Exception {
-        TrialHost.Place place = bench.place();
+    private static Optional<KitInfo> again(KitFixture fixture) throws Exception {
+        TrialHost.Place place = fixture.place();
         try (TrialHost second = TrialHost.start(TrialHost.Place.of(
                 place.scripts(),
                 place.plugins(),
                 place.secrets(),
                 place.directory().resolve("second"),
                 place.python()))) {
-            return KitChoice.find(second.ready(), bench.kit().descriptor().name());
+            return KitChoice.find(second.ready(), fixture.kit().descriptor().name());
         }
     }
 }

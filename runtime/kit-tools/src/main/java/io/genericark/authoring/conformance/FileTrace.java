@@ -27,17 +27,17 @@ record FileTrace(Map<Path, FileTime> changed) {
         changed = Map.copyOf(changed);
     }
 
-    static FileTrace of(Bench bench) {
+    static FileTrace of(KitFixture fixture) {
         Map<Path, FileTime> found = new TreeMap<>();
-        directories(bench).forEach(directory -> look(directory, found));
-        found.keySet().removeIf(file -> file.startsWith(bench.place().directory()));
+        directories(fixture).forEach(directory -> poll(directory, found));
+        found.keySet().removeIf(file -> file.startsWith(fixture.place().directory()));
         return new FileTrace(found);
     }
 
     /** Files that were created or changed since. */
-    List<String> changedNow(Bench bench) {
+    List<String> changedNow(KitFixture fixture) {
         List<String> different = new ArrayList<>();
-        new TreeMap<>(of(bench).changed).forEach((file, time) -> {
+        new TreeMap<>(of(fixture).changed).forEach((file, time) -> {
             if (!time.equals(changed.get(file))) {
                 different.add(file.toString());
             }
@@ -45,9 +45,9 @@ record FileTrace(Map<Path, FileTime> changed) {
         return different;
     }
 
-    private static Stream<Path> directories(Bench bench) {
-        Map<String, String> values = new TreeMap<>(bench.subject().parameters());
-        bench.kit()
+    private static Stream<Path> directories(KitFixture fixture) {
+        Map<String, String> values = new TreeMap<>(fixture.subject().parameters());
+        fixture.kit()
                 .descriptor()
                 .parameters()
                 .forEach(spec -> spec.defaultText().ifPresent(text -> values.putIfAbsent(spec.name(), text)));
@@ -57,7 +57,7 @@ record FileTrace(Map<Path, FileTime> changed) {
                 .filter(path -> path.getNameCount() >= LEAST_NAMES && Files.isDirectory(path));
     }
 
-    private static void look(Path directory, Map<Path, FileTime> found) {
+    private static void poll(Path directory, Map<Path, FileTime> found) {
         try (Stream<Path> files = Files.walk(directory, DEPTH)) {
             for (Path file : (Iterable<Path>) files.filter(Files::isRegularFile).limit(MOST)::iterator) {
                 found.put(file, Files.getLastModifiedTime(file));

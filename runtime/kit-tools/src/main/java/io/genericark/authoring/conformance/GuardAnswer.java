@@ -1,21 +1,21 @@
 package io.genericark.authoring.conformance;
 
 import io.genericark.guard.GuardListener;
-import io.genericark.guard.LetGoOutcome;
-import io.genericark.guard.LetGoReport;
+import io.genericark.guard.ReleaseOutcome;
+import io.genericark.guard.ReleaseReport;
 import io.genericark.release.FailedRelease;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Waits for the report of the release that was requested. */
-record GuardAnswer(CompletableFuture<LetGoReport> report) implements GuardListener {
+record GuardAnswer(CompletableFuture<ReleaseReport> report) implements GuardListener {
 
     GuardAnswer() {
         this(new CompletableFuture<>());
     }
 
     @Override
-    public void onLetGoDone(LetGoReport done) {
+    public void onReleaseDone(ReleaseReport done) {
         report.complete(done);
     }
 
@@ -30,10 +30,10 @@ record GuardAnswer(CompletableFuture<LetGoReport> report) implements GuardListen
     }
 
     private void failed(String why) {
-        report.complete(new LetGoReport(
-                LetGoReport.Cause.ASKED,
+        report.complete(new ReleaseReport(
+                ReleaseReport.Cause.ASKED,
                 0,
-                LetGoOutcome.of(List.of(new FailedRelease(FailedRelease.OF_THE_NODE, why))),
+                ReleaseOutcome.of(List.of(new FailedRelease(FailedRelease.OF_THE_NODE, why))),
                 0));
     }
 
@@ -41,13 +41,13 @@ record GuardAnswer(CompletableFuture<LetGoReport> report) implements GuardListen
     public void onReady(String scheduling) {}
 
     @Override
-    public void onLettingGo(LetGoReport.Cause cause) {}
+    public void onLettingGo(ReleaseReport.Cause cause) {}
 
     @Override
     public void onLeftRunning() {}
 
     @Override
-    public void onRemoved(String tag, LetGoOutcome outcome) {}
+    public void onRemoved(String tag, ReleaseOutcome outcome) {}
 
     @Override
     public void onLate(long millis) {}

@@ -2,7 +2,7 @@ package io.genericark.authoring.conformance;
 
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
-import io.genericark.authoring.conformance.Promise.NotTried;
+import io.genericark.authoring.conformance.ContractTest.NotTried;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.genericark.authoring.conformance;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterSpec.Bounds;
 import io.genericark.api.ParameterType;
-import io.genericark.authoring.conformance.Promise.Broken;
-import io.genericark.authoring.conformance.Promise.NotTried;
+import io.genericark.authoring.conformance.ContractTest.Broken;
+import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import java.io.IOException;
@@ -35,28 +35,28 @@ final class Secrets {
 
     private Secrets() {}
 
-    static String stayHidden(Bench bench) throws Exception {
-        Map<String, String> inParameters = inParameters(bench);
+    static String stayHidden(KitFixture fixture) throws Exception {
+        Map<String, String> inParameters = inParameters(fixture);
         Map<String, String> secrets = new TreeMap<>(inParameters);
-        secrets.putAll(inFiles(bench));
+        secrets.putAll(inFiles(fixture));
         if (secrets.isEmpty()) {
             throw new NotTried("no parameter name suggests a secret, and the kit uses no secret of the node");
         }
-        Map<String, String> parameters = new TreeMap<>(bench.subject().parameters());
+        Map<String, String> parameters = new TreeMap<>(fixture.subject().parameters());
         parameters.putAll(inParameters);
         List<String> said = new ArrayList<>();
         try (ArgumentWatch watch = ArgumentWatch.start(secrets)) {
             for (KitAction action : List.of(KitAction.RESTORE, KitAction.QUICK_CHECK, KitAction.REMOVE)) {
-                FromHost.Finished finished = bench.act(action, parameters, bench.timeout(action));
+                FromHost.Finished finished = fixture.act(action, parameters, fixture.timeout(action));
                 said.add(finished.reason() + " " + finished.warning());
             }
             if (watch.seen().isPresent()) {
                 throw new Broken(watch.seen().get(), NEXT);
             }
         }
-        bench.log().forEach(line -> said.add(line.text()));
+        fixture.log().forEach(line -> said.add(line.text()));
         for (Map.Entry<String, String> secret : secrets.entrySet()) {
-            hidden(secret, said, bench.place().directory());
+            hidden(secret, said, fixture.place().directory());
         }
         return String.join(", ", secrets.keySet());
     }
@@ -85,10 +85,10 @@ final class Secrets {
     }
 
     /** The secrets of the node, if the kit may use them. */
-    private static Map<String, String> inFiles(Bench bench) throws IOException {
+    private static Map<String, String> inFiles(KitFixture fixture) throws IOException {
         Map<String, String> secrets = new TreeMap<>();
-        Path directory = bench.subject().secrets();
-        if (bench.kit().needs().contains("secrets") && Files.isDirectory(directory)) {
+        Path directory = fixture.subject().secrets();
+        if (fixture.kit().needs().contains("secrets") && Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String value = text(file).strip();
@@ -110,11 +110,11 @@ final class Secrets {
     }
 
     /** The secret parameters as given; a missing one gets a unique value that can be searched for. */
-    private static Map<String, String> inParameters(Bench bench) {
+    private static Map<String, String> inParameters(KitFixture fixture) {
         Map<String, String> secrets = new TreeMap<>();
-        for (ParameterSpec spec : bench.kit().descriptor().parameters()) {
+        for (ParameterSpec spec : fixture.kit().descriptor().parameters()) {
             if (isSecret(spec.name()) && spec.type() == ParameterType.TEXT) {
-                String given = bench.subject().parameters().getOrDefault(spec.name(), "");
+                String given = fixture.subject().parameters().getOrDefault(spec.name(), "");
                 if (given.length() >= DISTINCTIVE) {
                     secrets.put(spec.name(), given);
                 } else if (given.isEmpty() && spec.bounds() instanceof Bounds.Any) {

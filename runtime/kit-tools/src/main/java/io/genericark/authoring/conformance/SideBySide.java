@@ -1,8 +1,8 @@
 package io.genericark.authoring.conformance;
 
 import io.genericark.api.Ability;
-import io.genericark.authoring.conformance.Promise.Broken;
-import io.genericark.authoring.conformance.Promise.NotTried;
+import io.genericark.authoring.conformance.ContractTest.Broken;
+import io.genericark.authoring.conformance.ContractTest.NotTried;
 import io.genericark.authoring.conformance.SecondParameters.Difference;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
@@ -18,59 +18,59 @@ final class SideBySide {
             "let each resource start its own processes; start a server that several resources use with"
                     + " ctx.exec(..., { shared: true })";
 
-    private final Bench bench;
+    private final KitFixture fixture;
     private final SecondParameters parameters;
     private final TestedResource second;
 
-    private SideBySide(Bench bench, SecondParameters parameters) {
-        this.bench = bench;
+    private SideBySide(KitFixture fixture, SecondParameters parameters) {
+        this.fixture = fixture;
         this.parameters = parameters;
-        this.second = bench.second(parameters.values());
+        this.second = fixture.second(parameters.values());
     }
 
     /** A resource in service, with the processes that it had then. */
     private record Served(String which, TestedResource resource, List<Long> processes) {}
 
     /** The second resource is restored, recovered and removed while the first one is in service; then the other way round. */
-    static String leaveEachOtherAlone(Bench bench) throws Exception {
+    static String leaveEachOtherAlone(KitFixture fixture) throws Exception {
         SecondParameters parameters =
-                SecondParameters.of(bench.kit().descriptor().parameters(), bench.subject());
-        bench.inService();
-        bench.mustBeHealthy("after restore");
-        SideBySide two = new SideBySide(bench, parameters);
+                SecondParameters.of(fixture.kit().descriptor().parameters(), fixture.subject());
+        fixture.inService();
+        fixture.mustBeHealthy("after restore");
+        SideBySide two = new SideBySide(fixture, parameters);
         two.secondLeavesFirstAlone();
         two.firstLeavesSecondAlone();
-        String differs = parameters.text(bench.subject().parameters());
+        String differs = parameters.text(fixture.subject().parameters());
         return differs.isEmpty() ? "" : "the second resource had " + differs;
     }
 
     private void secondLeavesFirstAlone() throws Exception {
-        Served first = new Served("first", bench.first(), bench.processes());
-        FromHost.Finished restored = bench.act(second, KitAction.RESTORE);
+        Served first = new Served("first", fixture.first(), fixture.processes());
+        FromHost.Finished restored = fixture.act(second, KitAction.RESTORE);
         mustServe(first, "a second resource was restored", KEEP_APART);
         mustRun(restored, Outcome.OK, "restore");
-        if (bench.can(Ability.QUICK_CHECK)) {
-            mustRun(bench.act(second, KitAction.QUICK_CHECK), Outcome.HEALTHY, "quickCheck");
+        if (fixture.can(Ability.QUICK_CHECK)) {
+            mustRun(fixture.act(second, KitAction.QUICK_CHECK), Outcome.HEALTHY, "quickCheck");
         }
-        if (bench.can(Ability.RECOVER)) {
-            FromHost.Finished recovered = bench.act(second, KitAction.RECOVER);
+        if (fixture.can(Ability.RECOVER)) {
+            FromHost.Finished recovered = fixture.act(second, KitAction.RECOVER);
             mustServe(first, "the second resource was recovered", KEEP_APART);
             mustRun(recovered, Outcome.OK, "recover");
         }
-        FromHost.Finished removed = bench.act(second, KitAction.REMOVE);
+        FromHost.Finished removed = fixture.act(second, KitAction.REMOVE);
         mustServe(first, "the second resource was removed", KEEP_APART);
         if (removed.outcome() != Outcome.OK) {
-            throw new Broken("remove of the second resource returned " + Bench.said(removed), KEEP_APART);
+            throw new Broken("remove of the second resource returned " + KitFixture.said(removed), KEEP_APART);
         }
     }
 
     private void firstLeavesSecondAlone() throws Exception {
-        mustRun(bench.act(second, KitAction.RESTORE), Outcome.OK, "restore");
-        Served served = new Served("second", second, bench.processes(second));
-        FromHost.Finished removed = bench.act(bench.first(), KitAction.REMOVE);
+        mustRun(fixture.act(second, KitAction.RESTORE), Outcome.OK, "restore");
+        Served served = new Served("second", second, fixture.processes(second));
+        FromHost.Finished removed = fixture.act(fixture.first(), KitAction.REMOVE);
         mustServe(served, "the first resource was removed", OWN_SERVER);
         if (removed.outcome() != Outcome.OK) {
-            throw new Broken("remove of the first resource returned " + Bench.said(removed), KEEP_APART);
+            throw new Broken("remove of the first resource returned " + KitFixture.said(removed), KEEP_APART);
         }
     }
 
@@ -79,7 +79,7 @@ final class SideBySide {
         if (seen.outcome() == wanted) {
             return;
         }
-        String what = action + " of a second resource returned " + Bench.said(seen);
+        String what = action + " of a second resource returned " + KitFixture.said(seen);
         if (parameters.difference() == Difference.GIVEN) {
             throw new Broken(what, KEEP_APART);
         }
@@ -99,15 +99,15 @@ final class SideBySide {
     }
 
     private String trouble(Served served) throws Exception {
-        if (!bench.stillRuns(served.resource(), served.processes())) {
+        if (!fixture.stillRuns(served.resource(), served.processes())) {
             return "the processes of the " + served.which() + " one ended";
         }
-        if (!bench.can(Ability.QUICK_CHECK)) {
+        if (!fixture.can(Ability.QUICK_CHECK)) {
             return "";
         }
-        FromHost.Finished seen = bench.act(served.resource(), KitAction.QUICK_CHECK);
+        FromHost.Finished seen = fixture.act(served.resource(), KitAction.QUICK_CHECK);
         return seen.outcome() == Outcome.HEALTHY
                 ? ""
-                : "quickCheck of the " + served.which() + " one returned " + Bench.said(seen);
+                : "quickCheck of the " + served.which() + " one returned " + KitFixture.said(seen);
     }
 }

@@ -24,8 +24,8 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
-import io.genericark.node.checks.DataRounds;
-import io.genericark.node.checks.PreflightRounds;
+import io.genericark.node.checks.DataMonitor;
+import io.genericark.node.checks.PreflightMonitor;
 import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.common.TimingInForce;
@@ -60,15 +60,15 @@ public final class NodeAdmin implements AdminService {
     private final NodeId self;
     private final MemberCommands members;
     private final UpgradeProgress upgrade;
-    private final ClusterBootstrap forming;
-    private final ReplicatedState keeper;
+    private final ClusterBootstrap bootstrap;
+    private final ReplicatedState replicatedState;
     private final ConsensusLog log;
     private final KitHosts kitHosts;
     private final ScriptsDirectory scripts;
     private final Supplier<NodeReport> report;
     private final Supplier<AdminReply.Configured> configured;
     private final PluginChanges plugins;
-    private final PreflightRounds preflights;
+    private final PreflightMonitor preflights;
     private final NodeHistory history;
     private final PeerRequests peers;
     private final NodeAudit audit;
@@ -77,23 +77,23 @@ public final class NodeAdmin implements AdminService {
             NodeId self,
             MemberCommands members,
             UpgradeProgress upgrade,
-            ClusterBootstrap forming,
-            ReplicatedState keeper,
+            ClusterBootstrap bootstrap,
+            ReplicatedState replicatedState,
             ConsensusLog log,
             KitHosts kitHosts,
             ScriptsDirectory scripts,
             Supplier<NodeReport> report,
             Supplier<AdminReply.Configured> configured,
             PluginChanges plugins,
-            PreflightRounds preflights,
+            PreflightMonitor preflights,
             NodeHistory history,
             PeerRequests peers,
             NodeAudit audit) {
         this.self = self;
         this.members = members;
         this.upgrade = upgrade;
-        this.forming = forming;
-        this.keeper = keeper;
+        this.bootstrap = bootstrap;
+        this.replicatedState = replicatedState;
         this.log = log;
         this.kitHosts = kitHosts;
         this.scripts = scripts;
@@ -121,7 +121,8 @@ public final class NodeAdmin implements AdminService {
 
     private AdminReply reply(AdminRequest request, String by) {
         return switch (request) {
-            case AdminRequest.Look look -> new AdminReply.Seen(keeper.state().withoutContents(), report.get());
+            case AdminRequest.GetSnapshot _ ->
+                new AdminReply.Snapshot(replicatedState.state().withoutContents(), report.get());
             case AdminRequest.Submit submit -> submit(submit, by);
             case AdminRequest.PushKit push -> push(push, by);
             case AdminRequest.KitFiles files -> kitFiles();
@@ -138,7 +139,7 @@ public final class NodeAdmin implements AdminService {
             case AdminRequest.ChangePlugin change -> plugins.change(change, by);
             case AdminRequest.Fence(NodeId node) ->
                 new RequestedFencing(self, kitHosts)
-                        .shutDown(keeper.state(), report.get().quorum(), node);
+                        .shutDown(replicatedState.state(), report.get().quorum(), node);
             case AdminRequest.FormCluster form -> form(by);
             case AdminRequest.Status status -> failed(Failure.BAD_REQUEST, "the admin server renders the status");
             case AdminRequest.Watch watch -> failed(Failure.BAD_REQUEST, "watch is a stream");
@@ -156,7 +157,7 @@ public final class NodeAdmin implements AdminService {
         Optional<String> impossible = switch (submit.command()) {
             case Command.SetTiming(Timing timing) -> TimingInForce.refusal(timing);
             case Command.OutdateData outdate ->
-                DataRounds.refusal(keeper.state(), kitHosts.kits().kits(), outdate);
+                DataMonitor.refusal(replicatedState.state(), kitHosts.kits().kits(), outdate);
             default -> Optional.empty();
         };
         if (impossible.isPresent()) {
@@ -267,7 +268,7 @@ public final class NodeAdmin implements AdminService {
         try {
             var outcome = log.submit(command, by, Duration.ofMillis(millis)).get();
             // the leader has committed it: the next request to this node must see it, too
-            keeper.awaitApplied(outcome.index(), SEEN_HERE_WITHIN);
+            replicatedState.awaitApplied(outcome.index(), SEEN_HERE_WITHIN);
             return new AdminReply.Submitted(outcome);
         } catch (ExecutionException e) {
             return switch (e.getCause()) {
@@ -285,7 +286,7 @@ public final class NodeAdmin implements AdminService {
 
     private AdminReply form(String by) {
         try {
-            return forming.formNew(by);
+            return bootstrap.formNew(by);
         } catch (IOException e) {
             return failed(Failure.UNKNOWN, String.valueOf(e.getMessage()));
         }
@@ -364,7 +365,7 @@ public final class NodeAdmin implements AdminService {
     }
 
     private AdminReply inspect(AdminRequest.Inspect inspect) {
-        var state = keeper.state();
+        var state = replicatedState.state();
         var resource = state.resources().get(inspect.tag());
         if (resource == null) {
             return failed(Failure.NOT_FOUND, "there is no resource " + inspect.tag() + "; see: ark resource list");
@@ -433,11 +434,11 @@ public final class NodeAdmin implements AdminService {
 
     @Override
     public Subscription watch(long afterIndex, Consumer<List<ClusterEvent>> listener) {
-        keeper.onEvents(listener);
-        listener.accept(keeper.state().events().stream()
+        replicatedState.onEvents(listener);
+        listener.accept(replicatedState.state().events().stream()
                 .filter(e -> e.index() > afterIndex)
                 .toList());
-        return () -> keeper.removeEventListener(listener);
+        return () -> replicatedState.removeEventListener(listener);
     }
 
     private static AdminReply.Failed failed(Failure failure, String text) {

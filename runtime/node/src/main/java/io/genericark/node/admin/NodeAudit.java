@@ -5,7 +5,7 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.audit.AuditEntry;
 import io.genericark.audit.AuditEntry.Result;
 import io.genericark.audit.AuditTrail;
-import io.genericark.audit.CommandWords;
+import io.genericark.audit.CommandDescription;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.NodeId;
@@ -71,7 +71,7 @@ final class NodeAudit {
 
     private static String words(AdminRequest request) {
         return switch (request) {
-            case AdminRequest.Submit submit -> CommandWords.of(submit.command());
+            case AdminRequest.Submit submit -> CommandDescription.of(submit.command());
             case AdminRequest.PushKit push ->
                 "push kit " + push.name() + " to " + (push.to().isEmpty() ? "all nodes" : push.to());
             case AdminRequest.InstallKit install -> "install kit " + install.name();
@@ -81,7 +81,7 @@ final class NodeAudit {
             case AdminRequest.AcceptRehearsal accept ->
                 "accept the rehearsal of " + accept.tags() + " on " + accept.node();
             case AdminRequest.Repair repair -> "request a repair of " + repair.tag() + " on " + repair.node();
-            case AdminRequest.Look _,
+            case AdminRequest.GetSnapshot _,
                     AdminRequest.Status _,
                     AdminRequest.Checks _,
                     AdminRequest.Rehearse _,
@@ -123,7 +123,7 @@ final class NodeAudit {
                             case BAD_REQUEST, NO_QUORUM, NOT_FOUND, REFUSED, UNAVAILABLE -> Result.REFUSED;
                         },
                         failed.text());
-            case AdminReply.Seen _,
+            case AdminReply.Snapshot _,
                     AdminReply.Rendered _,
                     AdminReply.Event _,
                     AdminReply.History _,

@@ -32,10 +32,10 @@ public final class NodeLogs {
     private final AuditTrail trail;
     private final LongFunction<Delays> delaysSince;
 
-    public NodeLogs(NodeSettings settings, ReplicatedState keeper, DelayHistory delays) {
+    public NodeLogs(NodeSettings settings, ReplicatedState replicatedState, DelayHistory delays) {
         this(
                 settings.self(),
-                keeper::state,
+                replicatedState::state,
                 NodeLog.recent(),
                 new AuditTrail(settings.stateDir().resolve("audit")),
                 delays::since);

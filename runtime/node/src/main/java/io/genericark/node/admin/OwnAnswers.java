@@ -4,13 +4,13 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.node.NodeEvent;
-import io.genericark.node.checks.RehearsalRounds;
+import io.genericark.node.checks.RehearsalScheduler;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What this node answers to requests that name it, whichever node they were given to. */
 public record OwnAnswers(
-        NodeLogs logs, RehearsalRounds rehearsals, Supplier<NodeReport> report, Consumer<NodeEvent> events) {
+        NodeLogs logs, RehearsalScheduler rehearsals, Supplier<NodeReport> report, Consumer<NodeEvent> events) {
     public AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);

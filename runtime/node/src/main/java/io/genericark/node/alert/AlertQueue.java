@@ -1,13 +1,13 @@
 package io.genericark.node.alert;
 
 import io.genericark.alert.Alert;
-import io.genericark.alert.Delivered;
+import io.genericark.alert.DeliveryProgress;
 import io.genericark.alert.Destination;
-import io.genericark.alert.Letter;
-import io.genericark.alert.Letter.Origin;
 import io.genericark.alert.NoticeId;
 import io.genericark.alert.Outbox;
 import io.genericark.alert.Outbox.Box;
+import io.genericark.alert.OutboxEntry;
+import io.genericark.alert.OutboxEntry.Origin;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ final class AlertQueue {
     private final Outbox outbox;
     private final Origin origin;
     private final UnaryOperator<Alert> signature;
-    private final SortedMap<String, Delivered> delivered = new TreeMap<>();
+    private final SortedMap<String, DeliveryProgress> delivered = new TreeMap<>();
 
     /** Whether the process that sends letters runs. Meanwhile none is withdrawn, because it may be under way. */
     enum Sender {
@@ -43,13 +43,13 @@ final class AlertQueue {
         this.signature = signature;
     }
 
-    SortedMap<String, Delivered> delivered() {
+    SortedMap<String, DeliveryProgress> delivered() {
         return new TreeMap<>(delivered);
     }
 
     /** Another node has delivered these, or this one before it was started again. */
-    void learn(SortedMap<String, Delivered> others) {
-        others.forEach((name, theirs) -> delivered.merge(name, theirs, Delivered::and));
+    void learn(SortedMap<String, DeliveryProgress> others) {
+        others.forEach((name, theirs) -> delivered.merge(name, theirs, DeliveryProgress::and));
     }
 
     /** True when every destination has got this notice, or need not get it. */
@@ -66,7 +66,7 @@ final class AlertQueue {
      * @param from the log index after which a destination gets notices of which no node knows what it has got
      * @param index the log index up to which all notices are known
      */
-    void round(
+    void tick(
             List<Destination> destinations,
             Collection<Notice> notices,
             ToLongFunction<String> from,
@@ -77,7 +77,7 @@ final class AlertQueue {
         var waiting = new HashSet<>(outbox.list(Box.WAITING)); // first: a letter that is sent meanwhile is in both
         var names = destinations.stream().map(Destination::name).toList();
         delivered.keySet().retainAll(names);
-        names.forEach(name -> delivered.putIfAbsent(name, Delivered.upTo(from.applyAsLong(name))));
+        names.forEach(name -> delivered.putIfAbsent(name, DeliveryProgress.upTo(from.applyAsLong(name))));
         note(Box.SENT);
         note(Box.FAILED);
         var ended = new HashSet<NoticeId>();
@@ -96,7 +96,7 @@ final class AlertQueue {
                     oldest = Math.min(oldest, notice.id().index());
                 }
             }
-            delivered.put(destination.name(), known.and(Delivered.upTo(oldest - 1)));
+            delivered.put(destination.name(), known.and(DeliveryProgress.upTo(oldest - 1)));
         }
         if (sender == Sender.ENDED) {
             withdraw(this::isDelivered);
@@ -108,29 +108,29 @@ final class AlertQueue {
         note(Box.SENT);
         note(Box.FAILED);
         if (sender == Sender.ENDED) {
-            withdraw(letter -> true);
+            withdraw(entry -> true);
         }
     }
 
     private void note(Box box) throws IOException {
         var letters = outbox.list(box);
-        for (var letter : letters) {
-            if (letter.origin() == origin) {
-                delivered.computeIfPresent(letter.destination(), (name, known) -> known.with(letter.notice()));
+        for (var entry : letters) {
+            if (entry.origin() == origin) {
+                delivered.computeIfPresent(entry.destination(), (name, known) -> known.with(entry.notice()));
             }
         }
         outbox.trim(letters, box);
     }
 
-    private boolean isDelivered(Letter letter) {
-        var known = delivered.get(letter.destination());
-        return known == null || known.includes(letter.notice());
+    private boolean isDelivered(OutboxEntry entry) {
+        var known = delivered.get(entry.destination());
+        return known == null || known.includes(entry.notice());
     }
 
-    private void withdraw(Predicate<Letter> which) throws IOException {
-        for (var letter : outbox.list(Box.WAITING)) {
-            if (letter.origin() == origin && which.test(letter)) {
-                outbox.withdraw(letter);
+    private void withdraw(Predicate<OutboxEntry> which) throws IOException {
+        for (var entry : outbox.list(Box.WAITING)) {
+            if (entry.origin() == origin && which.test(entry)) {
+                outbox.withdraw(entry);
             }
         }
     }
@@ -138,12 +138,12 @@ final class AlertQueue {
     /** One destination in one round. */
     private final class Turn {
         private final Destination destination;
-        private final Set<Letter> waiting;
+        private final Set<OutboxEntry> waiting;
         private final Set<NoticeId> ended;
         private final long now;
         private final Sender sender;
 
-        Turn(Destination destination, Set<Letter> waiting, Set<NoticeId> ended, long now, Sender sender) {
+        Turn(Destination destination, Set<OutboxEntry> waiting, Set<NoticeId> ended, long now, Sender sender) {
             this.destination = destination;
             this.waiting = waiting;
             this.ended = ended;
@@ -152,7 +152,7 @@ final class AlertQueue {
         }
 
         /** What the destination has got after this; the notice is in it unless it has to wait. */
-        Delivered take(Notice notice, Delivered known) throws IOException {
+        DeliveryProgress take(Notice notice, DeliveryProgress known) throws IOException {
             if (!destination.wants(notice.alert())) {
                 return known.with(notice.id());
             }
@@ -164,12 +164,12 @@ final class AlertQueue {
                 put(notice);
                 return known;
             }
-            var letter = letter(beginning);
-            if (waiting.contains(letter)) {
+            var entry = entry(beginning);
+            if (waiting.contains(entry)) {
                 if (sender == Sender.RUNNING) {
                     return known;
                 }
-                outbox.withdraw(letter);
+                outbox.withdraw(entry);
             }
             var without = known.with(beginning);
             if (notice.receivers() == Notice.For.THOSE_WHO_KNOW) {
@@ -179,14 +179,14 @@ final class AlertQueue {
             return without;
         }
 
-        private Letter letter(NoticeId notice) {
-            return new Letter(origin, notice, destination.name());
+        private OutboxEntry entry(NoticeId notice) {
+            return new OutboxEntry(origin, notice, destination.name());
         }
 
         private void put(Notice notice) throws IOException {
-            var letter = letter(notice.id());
-            if (!waiting.contains(letter)) {
-                outbox.put(letter, signature.apply(notice.alert()));
+            var entry = entry(notice.id());
+            if (!waiting.contains(entry)) {
+                outbox.put(entry, signature.apply(notice.alert()));
             }
         }
     }

@@ -48,7 +48,7 @@ final class NodeWatch {
     }
 
     /** @param why why it is so; empty while it is not */
-    void look(String why, long wallMillis, long now) {
+    void poll(String why, long wallMillis, long now) {
         if (begun == null && !why.isEmpty()) {
             var id = NoticeId.of(wallMillis, "begin " + about());
             var alert = Alert.begun(id(id), topic.kind, node, beginning(why), wallMillis);

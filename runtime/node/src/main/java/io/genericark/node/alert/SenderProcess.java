@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The process that sends what waits in the outbox. It ends by itself when nothing is due, or when this process ends. It has a low
  * priority, so that services do not wait for it. For one thread.
  */
-public final class SenderProcess implements AlertRounds.Sending {
+public final class SenderProcess implements AlertMonitor.Sending {
     /** The main class of the process, which is in a module that this one does not see. */
     public static final String MAIN = "io.genericark.alertsender.AlertSender";
 

@@ -21,7 +21,7 @@ final class SettingsWatch {
     private List<Diagnostic> invalid = List.of();
     private List<Diagnostic> secrets = List.of();
     private String version = "";
-    private long lookedMillis = Long.MIN_VALUE / 2;
+    private long checkedMillis = Long.MIN_VALUE / 2;
 
     SettingsWatch(Path file, Path secretsDir) {
         this.file = file;
@@ -37,11 +37,11 @@ final class SettingsWatch {
     }
 
     /** Reads the file again if it has changed. */
-    void look(long now) {
-        if (now - lookedMillis < EVERY_MILLIS) {
+    void poll(long now) {
+        if (now - checkedMillis < EVERY_MILLIS) {
             return;
         }
-        lookedMillis = now;
+        checkedMillis = now;
         var present = version();
         if (!present.equals(version)) {
             version = present;

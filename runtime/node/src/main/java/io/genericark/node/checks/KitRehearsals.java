@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /** Rehearses one resource with its kit: the plan of a restore on this node, and the deep preflight. Changes nothing; blocks. */
 public record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHosts)
-        implements RehearsalRounds.Kits {
+        implements RehearsalScheduler.Kits {
     @Override
     public Optional<RehearsalFindings> rehearse(Resource resource) throws InterruptedException {
         if (needsItsChildren(resource)) {

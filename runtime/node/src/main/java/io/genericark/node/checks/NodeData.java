@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link DataRounds} needs of a node. */
-public record NodeData(ReplicatedState keeper, KitHosts kitHosts, ConsensusLog log, NodeProblems problems)
-        implements DataRounds.Outside {
+/** What {@link DataMonitor} needs of a node. */
+public record NodeData(ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log, NodeProblems problems)
+        implements DataMonitor.Outside {
 
     @Override
     public ClusterState state() {
-        return keeper.state();
+        return replicatedState.state();
     }
 
     @Override

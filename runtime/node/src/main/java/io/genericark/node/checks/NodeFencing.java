@@ -11,12 +11,12 @@ import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.execution.KitHosts;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link FencingRounds} needs of a node. */
-public record NodeFencing(ReplicatedState keeper, KitHosts kitHosts, ConsensusLog log)
-        implements FencingRounds.Outside {
+/** What {@link FencingMonitor} needs of a node. */
+public record NodeFencing(ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log)
+        implements FencingMonitor.Outside {
     @Override
     public ClusterState state() {
-        return keeper.state();
+        return replicatedState.state();
     }
 
     @Override
@@ -27,7 +27,7 @@ public record NodeFencing(ReplicatedState keeper, KitHosts kitHosts, ConsensusLo
                 settings.kit(),
                 KitAction.FENCE_CHECK,
                 settings.parametersFor(target),
-                FencingRounds.CHECK_TIMEOUT.toMillis());
+                FencingMonitor.CHECK_TIMEOUT.toMillis());
     }
 
     @Override

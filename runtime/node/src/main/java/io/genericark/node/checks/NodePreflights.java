@@ -14,13 +14,13 @@ import io.genericark.node.execution.KitHosts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link PreflightRounds} needs of a node. */
-public record NodePreflights(NodeId self, ReplicatedState keeper, KitHosts kitHosts, ConsensusLog log)
-        implements PreflightRounds.Outside {
+/** What {@link PreflightMonitor} needs of a node. */
+public record NodePreflights(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log)
+        implements PreflightMonitor.Outside {
 
     @Override
     public ClusterState state() {
-        return keeper.state();
+        return replicatedState.state();
     }
 
     @Override

@@ -13,13 +13,13 @@ import io.genericark.node.execution.KitHosts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What {@link StandbyRounds} needs of a node. */
-public record NodeStandbys(NodeId self, ReplicatedState keeper, KitHosts kitHosts, NodeProblems problems)
-        implements StandbyRounds.Outside {
+/** What {@link StandbyMonitor} needs of a node. */
+public record NodeStandbys(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, NodeProblems problems)
+        implements StandbyMonitor.Outside {
 
     @Override
     public ClusterState state() {
-        return keeper.state();
+        return replicatedState.state();
     }
 
     @Override

@@ -52,7 +52,7 @@ public interface Ports {
     }
 
     /** Everything that can touch a resource: guard and kit-host. */
-    interface Hands {
+    interface ResourceExecutor {
         void leaseUntil(long bootNanos);
 
         /** True while the guard has confirmed a lease that still runs. */
@@ -61,8 +61,8 @@ public interface Ports {
         /** Lets everything run without a lease, also after the end of this process; {@code index} is for the next one. */
         void leaveRunning(long index);
 
-        /** Answers with {@link io.genericark.core.node.NodeEvent.LetGoFinished} of this number. */
-        void letGo(long number, String why);
+        /** Answers with {@link io.genericark.core.node.NodeEvent.ReleaseFinished} of this number. */
+        void releaseAll(long number, String why);
 
         void start(ActionOrder order);
 

@@ -6,7 +6,7 @@ import io.genericark.kitclient.protocol.AdapterSettings;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.node.common.NodeSettings;
-import io.genericark.process.Mark;
+import io.genericark.process.ProcessMarker;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,7 +49,7 @@ public final class ChildProcessSettings {
 
     public static KitHostLaunch kitHost(NodeSettings settings) {
         var host = host(settings);
-        var launch = KitHostLaunch.ofThisJvm(host, new Mark("ARK_GUARD", settings.marker()));
+        var launch = KitHostLaunch.ofThisJvm(host, new ProcessMarker("ARK_GUARD", settings.marker()));
         var options = new ArrayList<>(launch.jvmOptions());
         options.addAll(settings.kitHostJvmOptions());
         return new KitHostLaunch(launch.java(), options, launch.classPath(), host, launch.guard());

@@ -42,7 +42,7 @@ public final class KitHosts implements FencingAttempts.Host {
     private final LongSupplier armedUntil;
     private final Consumer<NodeEvent> events;
     private final Consumer<FromHost.Ready> onKits;
-    private final PendingRequests unanswered = new PendingRequests();
+    private final PendingRequests pending = new PendingRequests();
     private ReleaseCommand whenOrphaned;
     private SortedSet<String> used = Collections.emptySortedSet();
     private @Nullable KitHostClient kitHost;
@@ -148,22 +148,22 @@ public final class KitHosts implements FencingAttempts.Host {
     }
 
     synchronized void start(ActionOrder order) {
-        unanswered.add(order, Boottime.nanos());
+        pending.add(order, Boottime.nanos());
         handOver();
     }
 
     private void handOver() {
         var now = Boottime.nanos();
-        unanswered.takeOverdue(now).forEach(this::neverBegan);
+        pending.takeOverdue(now).forEach(this::neverBegan);
         endWhatDoesNotStart(now);
         if (kitHost == null || armedUntil.getAsLong() <= now) {
             return;
         }
-        for (var order : unanswered.waiting()) {
+        for (var order : pending.waiting()) {
             if (isHeldUp(order, now)) {
                 continue;
             }
-            unanswered.handedOver(order);
+            pending.handedOver(order);
             kitHost.start(new ActionRequest(
                     order.actionId(),
                     order.tag().value(),
@@ -181,7 +181,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     private boolean isHeldUp(ActionOrder order, long now) {
         return order.action() == Action.QUICK_CHECK
-                && (!isReady || (successor != null && successor.holdsUpChecks(unanswered, now)));
+                && (!isReady || (successor != null && successor.holdsUpChecks(pending, now)));
     }
 
     private void neverBegan(ActionOrder order) {
@@ -206,7 +206,7 @@ public final class KitHosts implements FencingAttempts.Host {
             answer.completeExceptionally(new IOException("this node has no lease yet; the kit-host is " + state));
             return 0;
         }
-        var number = unanswered.inspection(answer);
+        var number = pending.inspection(answer);
         kitHost.start(new ActionRequest(
                 number,
                 fencingTag(order.node()),
@@ -224,7 +224,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     @Override
     public synchronized void cancel(long actionId) {
-        if (unanswered.withdraw(actionId)) {
+        if (pending.withdraw(actionId)) {
             events.accept(new NodeEvent.ActionFinished(
                     actionId, ActionResult.of(ActionResult.Outcome.CANCELLED, "cancelled before it started")));
         } else if (kitHost != null) {
@@ -244,8 +244,8 @@ public final class KitHosts implements FencingAttempts.Host {
     synchronized void end() {
         leaseUntil = 0;
         generation++;
-        unanswered.forgetOrders();
-        unanswered.hostEnded("the kit-host was stopped");
+        pending.forgetOrders();
+        pending.hostEnded("the kit-host was stopped");
         endSuccessor("this node released everything");
         if (kitHost != null) {
             kitHost.end();
@@ -263,14 +263,14 @@ public final class KitHosts implements FencingAttempts.Host {
             return notRunning();
         }
         var answer = new CompletableFuture<FromHost.Finished>();
-        var number = unanswered.inspection(answer);
+        var number = pending.inspection(answer);
         kitHost.start(
                 new ActionRequest(number, tag, id, kit, action, parameters, 0, 0, timeoutMillis, 0, longestCallMillis));
         return answer;
     }
 
     /** Has the kit-host scan its kits again; one that starts later does so anyway. */
-    public synchronized void lookAtKits() {
+    public synchronized void rescanKits() {
         if (kitHost != null) {
             kitHost.describe();
         }
@@ -282,7 +282,7 @@ public final class KitHosts implements FencingAttempts.Host {
             return notRunning();
         }
         var answer = new CompletableFuture<FromHost.Described>();
-        kitHost.describeKit(unanswered.description(answer), kit);
+        kitHost.describeKit(pending.description(answer), kit);
         return answer;
     }
 
@@ -343,7 +343,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     private void takeOver() {
         var next = successor;
-        if (next == null || next.kits() == null || !unanswered.isAtNothing()) {
+        if (next == null || next.kits() == null || !pending.isAtNothing()) {
             return;
         }
         successor = null;
@@ -390,7 +390,7 @@ public final class KitHosts implements FencingAttempts.Host {
         if (which != kitHost) {
             return;
         }
-        unanswered.hostEnded(reason);
+        pending.hostEnded(reason);
         LOG.error("{}", reason);
         kitHost = null;
         state = "ended: " + reason;
@@ -428,13 +428,13 @@ public final class KitHosts implements FencingAttempts.Host {
 
         @Override
         public void onDescribed(FromHost.Described described) {
-            unanswered.described(described);
+            pending.described(described);
             answered();
         }
 
         @Override
         public void onFinished(FromHost.Finished finished) {
-            if (unanswered.finished(finished)) {
+            if (pending.finished(finished)) {
                 events.accept(new NodeEvent.ActionFinished(finished.actionId(), KitActions.result(finished)));
             }
             answered();

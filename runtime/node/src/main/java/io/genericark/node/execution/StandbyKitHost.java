@@ -45,8 +45,8 @@ final class StandbyKitHost {
     }
 
     /** Whether new checks wait until it has taken over. */
-    boolean holdsUpChecks(PendingRequests unanswered, long now) {
-        if (kits == null || unanswered.isAtMoreThanChecks()) {
+    boolean holdsUpChecks(PendingRequests pending, long now) {
+        if (kits == null || pending.isAtMoreThanChecks()) {
             return false;
         }
         if (!waited || now - waitsSince >= LONGEST_WAIT_NANOS + BETWEEN_WAITS_NANOS) {

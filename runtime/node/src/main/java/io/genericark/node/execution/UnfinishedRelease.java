@@ -2,7 +2,7 @@ package io.genericark.node.execution;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Tag;
-import io.genericark.guard.LetGoOutcome;
+import io.genericark.guard.ReleaseOutcome;
 import io.genericark.release.FailedRelease;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,9 +17,9 @@ final class UnfinishedRelease {
     private volatile String keepsFromJoining = "";
 
     /** Returns the leftovers by resource; empty if there are none, or if something else is left as well. */
-    SortedMap<Tag, String> ended(LetGoOutcome outcome) {
+    SortedMap<Tag, String> ended(ReleaseOutcome outcome) {
         var byTag = new TreeMap<Tag, String>();
-        if (outcome instanceof LetGoOutcome.Left left) {
+        if (outcome instanceof ReleaseOutcome.Left left) {
             if (left.leftovers().stream().anyMatch(each -> each.tag().equals(FailedRelease.OF_THE_NODE))) {
                 keepsFromJoining = left.what();
                 return byTag;

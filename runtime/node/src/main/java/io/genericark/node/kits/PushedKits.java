@@ -58,7 +58,7 @@ public final class PushedKits implements AutoCloseable {
     }
 
     /** Takes a newer state. Returns at once. */
-    public void look(ClusterState state) {
+    public void follow(ClusterState state) {
         newest = state;
         if (!state.kits().pushed().equals(seen)) {
             seen = state.kits().pushed();

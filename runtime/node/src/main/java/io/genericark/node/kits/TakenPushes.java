@@ -1,8 +1,8 @@
 package io.genericark.node.kits;
 
 import io.genericark.durable.DurableFile;
+import io.genericark.durable.ReadResult;
 import io.genericark.durable.StateDirectory;
-import io.genericark.durable.Stored;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -41,8 +41,8 @@ public final class TakenPushes {
     /** By the kit's name; empty before the first. */
     SortedMap<String, Taken> read() throws IOException {
         return switch (file.read()) {
-            case Stored.Absent<byte[]>() -> new TreeMap<>();
-            case Stored.Present<byte[]>(byte[] content) -> parse(content);
+            case ReadResult.Absent<byte[]>() -> new TreeMap<>();
+            case ReadResult.Present<byte[]>(byte[] content) -> parse(content);
         };
     }
 

@@ -18,8 +18,8 @@ final class ClockLead {
         this.clocks = new ClockJump(clocks::wallMillis, clocks::bootNanos);
     }
 
-    Optional<NodeEvent> look() {
-        return clocks.look().stream()
+    Optional<NodeEvent> poll() {
+        return clocks.poll().stream()
                 .mapToObj(lead -> lead > jumpMillis
                         ? new NodeEvent.ClockJumped(lead * NANOS_PER_MILLI)
                         : (NodeEvent) new NodeEvent.LeaseAged(lead * NANOS_PER_MILLI))

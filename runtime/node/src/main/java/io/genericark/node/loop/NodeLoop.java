@@ -37,7 +37,7 @@ public final class NodeLoop {
     private final Ports.Paths paths;
     private final Ports.Log log;
     private final Ports.Store store;
-    private final Ports.Hands hands;
+    private final Ports.ResourceExecutor executor;
     private final Ports.Host host;
     private final LinkedBlockingQueue<NodeEvent> events = new LinkedBlockingQueue<>();
     private final Queue<NodeEvent> backlog = new ArrayDeque<>();
@@ -64,14 +64,14 @@ public final class NodeLoop {
             Ports.Paths paths,
             Ports.Log log,
             Ports.Store store,
-            Ports.Hands hands,
+            Ports.ResourceExecutor executor,
             Ports.Host host) {
         this.clockLead = new ClockLead(jumpMillis, clocks);
         this.clocks = clocks;
         this.paths = paths;
         this.log = log;
         this.store = store;
-        this.hands = hands;
+        this.executor = executor;
         this.host = host;
         this.view = started.view();
         take(started);
@@ -139,7 +139,7 @@ public final class NodeLoop {
     }
 
     private void step(NodeEvent event) {
-        clockLead.look().ifPresent(first -> take(NodeMachine.step(view, first, clocks.bootNanos())));
+        clockLead.poll().ifPresent(first -> take(NodeMachine.step(view, first, clocks.bootNanos())));
         take(NodeMachine.step(view, event, clocks.bootNanos()));
     }
 
@@ -164,22 +164,22 @@ public final class NodeLoop {
             case Effect.SendNack e -> paths.sendNack(e.to(), e.toIncarnation(), e.round(), e.reason());
             case Effect.Propose e -> log.propose(e.command());
             case Effect.ProposeGuarded e -> {
-                if (hands.isGuarded()) {
+                if (executor.isGuarded()) {
                     log.propose(e.command());
                 }
             }
-            case Effect.LeaveRunning e -> hands.leaveRunning(e.index());
-            case Effect.ExtendLease e -> hands.leaseUntil(e.untilNanos());
-            case Effect.LetGo e -> hands.letGo(e.number(), e.why());
-            case Effect.StartAction e -> hands.start(e.order());
-            case Effect.CancelAction e -> hands.cancel(e.actionId());
-            case Effect.ReplaceKitHost e -> hands.replaceKitHost(e.why());
-            case Effect.ForceRemove e -> hands.forceRemove(e.tag(), e.why());
-            case Effect.ForgetRelease e -> hands.forgetRelease(e.tag());
+            case Effect.LeaveRunning e -> executor.leaveRunning(e.index());
+            case Effect.ExtendLease e -> executor.leaseUntil(e.untilNanos());
+            case Effect.Release e -> executor.releaseAll(e.number(), e.why());
+            case Effect.StartAction e -> executor.start(e.order());
+            case Effect.CancelAction e -> executor.cancel(e.actionId());
+            case Effect.ReplaceKitHost e -> executor.replaceKitHost(e.why());
+            case Effect.ForceRemove e -> executor.forceRemove(e.tag(), e.why());
+            case Effect.ForgetRelease e -> executor.forgetRelease(e.tag());
             case Effect.TakeIncarnation e -> host.takeIncarnation(e.atLeast());
             case Effect.ReadStore e -> store.read(e.store());
             case Effect.WriteStore e -> store.write(e.store(), e.vote(), e.over());
-            case Effect.Fence e -> hands.fence(e.orders());
+            case Effect.Fence e -> executor.fence(e.orders());
             case Effect.Halt e -> host.halt(e.why());
             case Effect.Stop e -> host.stopped();
             case Effect.Note e -> host.note(e.severity(), e.text());

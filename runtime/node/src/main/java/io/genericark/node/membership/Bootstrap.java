@@ -3,7 +3,7 @@ package io.genericark.node.membership;
 import io.genericark.core.NodeId;
 import io.genericark.durable.Formation;
 import io.genericark.durable.LogOwnership.Entry;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.heartbeat.Datagram.Welcome;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class Bootstrap {
     record Entrance(Formation formation, Entry entry) {}
 
     static Optional<Entrance> entrance(
-            String cluster, NodeId self, UUID nonce, SortedSet<NodeId> members, SortedMap<NodeId, Greeting> heard) {
+            String cluster, NodeId self, UUID nonce, SortedSet<NodeId> members, SortedMap<NodeId, Hello> heard) {
         var welcome = heard.values().stream().filter(g -> g.invites(nonce)).findFirst();
         if (welcome.isPresent()) {
             return Optional.of(invited(welcome.get(), cluster, self, nonce, heard));
@@ -35,18 +35,18 @@ final class Bootstrap {
     }
 
     /** Whether a peer that has a log offers it to this node. */
-    static boolean isInvited(UUID nonce, SortedMap<NodeId, Greeting> heard) {
+    static boolean isInvited(UUID nonce, SortedMap<NodeId, Hello> heard) {
         return heard.values().stream().anyMatch(g -> g.invites(nonce));
     }
 
     /** A new log of the members that are running and empty. */
     static Entrance founded(
-            String cluster, NodeId self, UUID nonce, SortedSet<NodeId> members, SortedMap<NodeId, Greeting> heard) {
+            String cluster, NodeId self, UUID nonce, SortedSet<NodeId> members, SortedMap<NodeId, Hello> heard) {
         var founders = new TreeMap<String, UUID>();
         founders.put(self.value(), nonce);
-        heard.forEach((peer, greeting) -> {
-            if (members.contains(peer) && greeting.standing() == Standing.EMPTY) {
-                founders.put(peer.value(), greeting.nonce());
+        heard.forEach((peer, hello) -> {
+            if (members.contains(peer) && hello.standing() == Standing.EMPTY) {
+                founders.put(peer.value(), hello.nonce());
             }
         });
         return new Entrance(Formation.of(cluster, founders), Entry.FOUNDER);
@@ -54,7 +54,7 @@ final class Bootstrap {
 
     /** Why a new cluster cannot be formed without the missing members; empty when it can. */
     static Optional<String> refusal(
-            NodeId self, Standing standing, SortedSet<NodeId> members, SortedMap<NodeId, Greeting> heard) {
+            NodeId self, Standing standing, SortedSet<NodeId> members, SortedMap<NodeId, Hello> heard) {
         var led = heard.values().stream()
                 .filter(g -> g.standing() == Standing.WITH_LEADER)
                 .findFirst();
@@ -81,12 +81,12 @@ final class Bootstrap {
 
     /** A founder that has heard all other founders derives the same formation as they do. */
     private static Entrance invited(
-            Greeting welcome, String cluster, NodeId self, UUID nonce, SortedMap<NodeId, Greeting> heard) {
+            Hello welcome, String cluster, NodeId self, UUID nonce, SortedMap<NodeId, Hello> heard) {
         if (welcome.welcome() != Welcome.AS_FOUNDER) {
             return new Entrance(Formation.joined(welcome.formation()), Entry.ADDED);
         }
         var founders = new TreeMap<String, UUID>();
-        heard.forEach((peer, greeting) -> founders.put(peer.value(), greeting.nonce()));
+        heard.forEach((peer, hello) -> founders.put(peer.value(), hello.nonce()));
         founders.put(self.value(), nonce);
         var formation = Formation.of(cluster, founders);
         return new Entrance(

@@ -10,7 +10,7 @@ import io.genericark.core.state.NodeChange;
 import io.genericark.durable.FormationFile;
 import io.genericark.durable.LogOwnership;
 import io.genericark.heartbeat.Datagram;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.MemberAddresses;
@@ -57,10 +57,10 @@ public final class ClusterBootstrap implements AutoCloseable {
     private final OwnIncarnations incarnations;
     private final FormationFile file;
     private final Surroundings surroundings;
-    private final Greetings greetings = new Greetings();
+    private final PeerHellos hellos = new PeerHellos();
     private final SavedAddresses addresses = new SavedAddresses(Thread::startVirtualThread);
     private final VoterRepair repair = new VoterRepair(this::passSoon);
-    private final Greeter greeter;
+    private final HelloSender helloSender;
     private final FirstCommand firstCommand;
     private final Optional<FoundingStore> founding;
     private Optional<Diagnostic> mismatch = Optional.empty();
@@ -78,7 +78,7 @@ public final class ClusterBootstrap implements AutoCloseable {
      * @param end stops this node
      */
     public record Surroundings(
-            ReplicatedState keeper,
+            ReplicatedState replicatedState,
             ConsensusLog log,
             NodeStore store,
             PeerVersions versions,
@@ -101,9 +101,10 @@ public final class ClusterBootstrap implements AutoCloseable {
         this.file = file;
         this.surroundings = surroundings;
         this.own = read();
-        this.greeter = new Greeter(settings, incarnations, surroundings.keeper(), surroundings.log(), repair);
-        this.firstCommand =
-                new FirstCommand(settings, surroundings.keeper(), surroundings.log(), surroundings.versions(), timer);
+        this.helloSender =
+                new HelloSender(settings, incarnations, surroundings.replicatedState(), surroundings.log(), repair);
+        this.firstCommand = new FirstCommand(
+                settings, surroundings.replicatedState(), surroundings.log(), surroundings.versions(), timer);
         this.founding = settings.store()
                 .map(address -> new FoundingStore(
                         settings.self(),
@@ -128,8 +129,8 @@ public final class ClusterBootstrap implements AutoCloseable {
      */
     public void start(BiConsumer<String, Datagram> paths) throws IOException {
         timer.execute(() -> {
-            greeter.over(paths);
-            greeter.greet(own, heard());
+            helloSender.over(paths);
+            helloSender.greet(own, heard());
         });
         if (inTurn(() -> own.hasLog()) && founders.size() > 1) {
             awaitPeers();
@@ -174,11 +175,11 @@ public final class ClusterBootstrap implements AutoCloseable {
     }
 
     /** A peer's greeting has arrived. */
-    public void hear(Greeting greeting) {
+    public void hear(Hello hello) {
         timer.execute(() -> guarded(() -> {
-            var isNews = greetings.hear(greeting, surroundings.bootNanos().getAsLong());
-            checkOwnCopy(greeting);
-            if (greeting.standing() == Standing.WITH_LEADER
+            var isNews = hellos.hear(hello, surroundings.bootNanos().getAsLong());
+            checkOwnCopy(hello);
+            if (hello.standing() == Standing.WITH_LEADER
                     || heard().size() == members().size() - 1) {
                 peersKnown.countDown();
             }
@@ -189,16 +190,16 @@ public final class ClusterBootstrap implements AutoCloseable {
     }
 
     /** Detects an old copy: a peer knows an incarnation of this node that its state directory has no record of. */
-    private void checkOwnCopy(Greeting greeting) throws IOException {
-        var known = greeting.knownIncarnation();
+    private void checkOwnCopy(Hello hello) throws IOException {
+        var known = hello.knownIncarnation();
         var formation = own.formation();
         if (incarnations.covers(known)) {
             return;
         }
         if (formation == null) {
             incarnations.writeOff(known);
-        } else if (formation.id().equals(greeting.formation())) {
-            var why = greeting.from() + " knows incarnation " + known + " of this node, but " + settings.stateDir()
+        } else if (formation.id().equals(hello.formation())) {
+            var why = hello.from() + " knows incarnation " + known + " of this node, but " + settings.stateDir()
                     + " has no record of it: the directory is an old copy, or another machine uses this node's name."
                     + " This node discards its log and does not vote until the others add it again";
             file.forget();
@@ -231,7 +232,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         guarded(this::pass);
         var _ = timer.schedule(
                 this::passAndAgain,
-                surroundings.keeper().state().isFormed() ? WHEN_FORMED_MILLIS : EVERY_MILLIS,
+                surroundings.replicatedState().state().isFormed() ? WHEN_FORMED_MILLIS : EVERY_MILLIS,
                 TimeUnit.MILLISECONDS);
     }
 
@@ -257,7 +258,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     }
 
     private void pass() throws IOException {
-        greeter.greet(own, heardFromAll());
+        helloSender.greet(own, heardFromAll());
         var formation = own.formation();
         if (formation == null) {
             var entrance = Bootstrap.entrance(founded(), settings.self(), own.nonce(), founders, heard());
@@ -271,11 +272,11 @@ public final class ClusterBootstrap implements AutoCloseable {
                 firstCommand.pass(formation.founders().size() < founders.size(), store);
             }
             surroundings.log().consensus().ifPresent(c -> {
-                var state = surroundings.keeper().state();
+                var state = surroundings.replicatedState().state();
                 surroundings.store().follow(c, state, surroundings.log()::propose);
                 addresses.pass(c::takeSnapshot, state);
                 var group = NodeChanger.consensusGroup(state);
-                repair.pass(c, formation.id(), group, heard(), g -> greeter.isLost(formation, g));
+                repair.pass(c, formation.id(), group, heard(), g -> helloSender.isLost(formation, g));
                 c.voters()
                         .committed()
                         .flatMap(voters -> NodeChanger.next(state, voters))
@@ -283,7 +284,7 @@ public final class ClusterBootstrap implements AutoCloseable {
                 StoreChanger.voters(state, formation.id()).ifPresent(wanted -> repair.passStore(c, wanted));
                 StoreChanger.next(state, surroundings.log().view()).ifPresent(surroundings.log()::propose);
             });
-            recordStore(surroundings.keeper().state());
+            recordStore(surroundings.replicatedState().state());
         }
         surroundings.problems().report("formation", problems());
     }
@@ -316,17 +317,17 @@ public final class ClusterBootstrap implements AutoCloseable {
                 .orElse(own);
         own = file.enter(before, entrance.formation(), entrance.entry());
         if (entrance.entry() == LogOwnership.Entry.FOUNDER) {
-            greeter.greet(own, heard());
+            helloSender.greet(own, heard());
         }
         begin();
         // the leader now starts to add this node, and would lose seconds if the log were not open yet
-        greeter.greet(own, heard());
+        helloSender.greet(own, heard());
     }
 
     /** Forms a new cluster of the nodes that are running and empty, whatever state the others have. Blocks. */
     public AdminReply formNew(String by) throws IOException {
         return inTurn(() -> {
-            var refusal = Bootstrap.refusal(settings.self(), greeter.standing(own), founders, heard());
+            var refusal = Bootstrap.refusal(settings.self(), helloSender.standing(own), founders, heard());
             if (refusal.isPresent()) {
                 return new AdminReply.Failed(AdminReply.Failure.REFUSED, refusal.get());
             }
@@ -343,21 +344,21 @@ public final class ClusterBootstrap implements AutoCloseable {
     }
 
     /** The greetings of peers. A member hears others, too, and only answers them. */
-    private SortedMap<NodeId, Greeting> heard() {
+    private SortedMap<NodeId, Hello> heard() {
         var heard = heardFromAll();
-        if (surroundings.keeper().state().nodes().containsKey(settings.self())) {
+        if (surroundings.replicatedState().state().nodes().containsKey(settings.self())) {
             heard.keySet().retainAll(members());
         }
         return heard;
     }
 
-    private SortedMap<NodeId, Greeting> heardFromAll() {
-        return greetings.valid(surroundings.bootNanos().getAsLong());
+    private SortedMap<NodeId, Hello> heardFromAll() {
+        return hellos.valid(surroundings.bootNanos().getAsLong());
     }
 
     /** As the cluster's state says; until that is known, as the configuration says. */
     private SortedSet<NodeId> members() {
-        var state = surroundings.keeper().state();
+        var state = surroundings.replicatedState().state();
         return state.isFormed() ? MemberAddresses.members(state) : founders;
     }
 
@@ -365,8 +366,8 @@ public final class ClusterBootstrap implements AutoCloseable {
         var formation = own.formation();
         var all = new ArrayList<>(new FormationProblems(
                         settings.self(),
-                        formation == null ? Greeting.NONE : formation.id(),
-                        greeter.standing(own),
+                        formation == null ? Hello.NONE : formation.id(),
+                        helloSender.standing(own),
                         members(),
                         heard(),
                         own.store() == null ? 0 : 1)

@@ -27,16 +27,21 @@ final class FirstCommand {
     private static final long FORMED = 1;
 
     private final NodeSettings settings;
-    private final ReplicatedState keeper;
+    private final ReplicatedState replicatedState;
     private final ConsensusLog log;
     private final PeerVersions versions;
     private final Executor own;
     private boolean asked;
 
     /** @param own the thread that this object belongs to */
-    FirstCommand(NodeSettings settings, ReplicatedState keeper, ConsensusLog log, PeerVersions versions, Executor own) {
+    FirstCommand(
+            NodeSettings settings,
+            ReplicatedState replicatedState,
+            ConsensusLog log,
+            PeerVersions versions,
+            Executor own) {
         this.settings = settings;
-        this.keeper = keeper;
+        this.replicatedState = replicatedState;
         this.log = log;
         this.versions = versions;
         this.own = own;
@@ -48,7 +53,7 @@ final class FirstCommand {
      * @param store the store that votes in this log
      */
     void pass(boolean replaces, Optional<String> store) {
-        if (!keeper.state().isFormed()) {
+        if (!replicatedState.state().isFormed()) {
             var epoch = replaces ? Instant.now().getEpochSecond() : 0;
             // perhaps the log is an old one that was not read yet: every node of it must be able to read this
             var oldest = ClusterState.FIRST_FORMAT_LEVEL;
@@ -73,7 +78,7 @@ final class FirstCommand {
     }
 
     private void addStore(Optional<String> store) {
-        var state = keeper.state();
+        var state = replicatedState.state();
         if (store.isPresent() && state.votersVersion() == FORMED && state.store() == null) {
             // both nodes read the newest format: the oldest version has no stores
             submit(

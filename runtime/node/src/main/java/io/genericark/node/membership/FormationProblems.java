@@ -2,7 +2,7 @@ package io.genericark.node.membership;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.heartbeat.Datagram.Welcome;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /**
  * Why there is no cluster, or not a single one of all nodes, and what to do about it. Pure.
  *
- * @param own the formation whose log this node has; {@link Greeting#NONE} when it is empty
+ * @param own the formation whose log this node has; {@link Hello#NONE} when it is empty
  * @param standing of this node itself
  * @param otherVotes votes in the log that do not come from nodes
  */
@@ -26,7 +26,7 @@ record FormationProblems(
         UUID own,
         Standing standing,
         SortedSet<NodeId> members,
-        SortedMap<NodeId, Greeting> heard,
+        SortedMap<NodeId, Hello> heard,
         int otherVotes) {
 
     List<Diagnostic> all() {
@@ -46,7 +46,7 @@ record FormationProblems(
             noLeader(problems);
         }
         var others = heard.values().stream()
-                .filter(g -> !own.equals(Greeting.NONE) && g.standing() != Standing.EMPTY)
+                .filter(g -> !own.equals(Hello.NONE) && g.standing() != Standing.EMPTY)
                 .filter(g -> !g.formation().equals(own))
                 .map(g -> new NodeId(g.from()))
                 .toList();
@@ -105,8 +105,8 @@ record FormationProblems(
 
     private SortedSet<NodeId> having(Standing wanted) {
         var found = new TreeSet<NodeId>();
-        heard.forEach((peer, greeting) -> {
-            if (greeting.standing() == wanted) {
+        heard.forEach((peer, hello) -> {
+            if (hello.standing() == wanted) {
                 found.add(peer);
             }
         });

@@ -3,7 +3,7 @@ package io.genericark.node.membership;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.keys.ClusterKeys;
-import io.genericark.node.store.StoreKeeper;
+import io.genericark.node.store.StoreSession;
 import io.genericark.node.store.StoreSettings;
 import io.genericark.store.ReadAnswer;
 import io.genericark.store.SharedObject;
@@ -96,16 +96,16 @@ final class FoundingStore {
 
     private void attempt(UUID formation) {
         try (var object = open.get();
-                var keeper = new StoreKeeper(
+                var session = new StoreSession(
                         open.get(), keys, StoreSettings.of(formation, self), bootNanos, written -> {})) {
-            last = new Attempt(formation, self.equals(maker) ? make(object, keeper) : find(object, keeper));
+            last = new Attempt(formation, self.equals(maker) ? make(object, session) : find(object, session));
         } finally {
             working.set(false);
         }
     }
 
-    private Optional<Diagnostic> make(SharedObject object, StoreKeeper keeper) {
-        var made = keeper.create(0).join();
+    private Optional<Diagnostic> make(SharedObject object, StoreSession session) {
+        var made = session.create(0).join();
         if (!(made instanceof StoreAnswer.Seen seen) || seen.writes() != CREATED) {
             return problem(object, made);
         }
@@ -116,13 +116,13 @@ final class FoundingStore {
         };
         return refused.isPresent()
                 ? refused
-                : problem(object, keeper.write(CREATED, seen.vote()).join());
+                : problem(object, session.write(CREATED, seen.vote()).join());
     }
 
-    private Optional<Diagnostic> find(SharedObject object, StoreKeeper keeper) {
+    private Optional<Diagnostic> find(SharedObject object, StoreSession session) {
         return object.read() instanceof ReadAnswer.Missing
                 ? Optional.of(missing(object))
-                : problem(object, keeper.read().join());
+                : problem(object, session.read().join());
     }
 
     private Optional<Diagnostic> problem(SharedObject object, StoreAnswer answer) {

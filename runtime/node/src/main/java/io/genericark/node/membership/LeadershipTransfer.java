@@ -40,7 +40,7 @@ public final class LeadershipTransfer {
         this.log = log;
     }
 
-    public void round() {
+    public void tick() {
         var successor = log.view().role() == RaftRole.LEADER ? successor(state.get(), self) : Optional.<NodeId>empty();
         if (successor.isEmpty()) {
             roundsLeft = ROUNDS_BEFORE_TRANSFER;

@@ -11,7 +11,7 @@ import io.genericark.core.state.StoreVote;
 import io.genericark.durable.LogOwnership;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.node.common.Ports;
-import io.genericark.node.store.StoreKeeper;
+import io.genericark.node.store.StoreSession;
 import io.genericark.node.store.StoreSettings;
 import io.genericark.store.ReadAnswer;
 import io.genericark.store.SharedObject;
@@ -66,7 +66,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
      * By their names. In the cluster's state, the store that it was formed with has the place where one of the nodes sees it as its id; the other
      * node may see it elsewhere.
      */
-    private final Map<String, StoreKeeper> keepers = new HashMap<>();
+    private final Map<String, StoreSession> sessions = new HashMap<>();
 
     private final Map<String, UUID> names = new HashMap<>();
 
@@ -147,14 +147,14 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
         }
     }
 
-    private synchronized StoreKeeper begin(String key, UUID name, StoreAddress address) {
-        var begun = new StoreKeeper(
+    private synchronized StoreSession begin(String key, UUID name, StoreAddress address) {
+        var begun = new StoreSession(
                 open(address),
                 settings.keys(),
                 StoreSettings.of(name, settings.self()),
                 bootNanos,
                 written -> post.accept(event(key.equals(FIRST) ? firstId : key, written)));
-        keepers.put(key, begun);
+        sessions.put(key, begun);
         names.put(key, name);
         if (closed) {
             begun.close();
@@ -193,7 +193,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
             named.add(chosen.id());
             var problem = use(log, chosen.id(), chosen.address());
             if (!chosen.foundBy().contains(settings.self())) {
-                look(log, state, chosen, problem, propose);
+                follow(log, state, chosen, problem, propose);
             }
         }
         if (state.votersVersion() > FORMED) {
@@ -204,7 +204,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
 
     /** Returns why the address cannot be used. */
     private synchronized Optional<Diagnostic> use(RatisConsensus log, String id, String address) {
-        if (keepers.containsKey(id)) {
+        if (sessions.containsKey(id)) {
             return Optional.empty();
         }
         try {
@@ -216,7 +216,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     private synchronized void closeAllBut(Set<String> named) {
-        keepers.entrySet().removeIf(open -> {
+        sessions.entrySet().removeIf(open -> {
             if (named.contains(open.getKey())) {
                 return false;
             }
@@ -226,22 +226,22 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     /** Answers only when the question is on this node's disk: after a restart it may need the new store to read the log. */
-    private void look(
+    private void follow(
             RatisConsensus log,
             ClusterState state,
             StoreChange chosen,
             Optional<Diagnostic> problem,
             Consumer<Command> propose) {
         var self = state.nodes().get(settings.self());
-        var keeper = keeper(chosen.id());
+        var session = session(chosen.id());
         if (self == null || !working.compareAndSet(false, true)) {
             return;
         }
         Thread.ofVirtual().name("new store").start(() -> {
             try {
-                var objection = problem.or(() -> keeper == null
+                var objection = problem.or(() -> session == null
                         ? Optional.empty()
-                        : missing(chosen).or(() -> problem(keeper.read().join())));
+                        : missing(chosen).or(() -> problem(session.read().join())));
                 log.takeSnapshot();
                 propose.accept(new Command.AnswerStore(
                         settings.self(),
@@ -298,8 +298,8 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
 
     /** The name of the object of this store, if it cannot go on voting. Blocks. */
     public Optional<UUID> unusable(String id) {
-        var keeper = keeper(id);
-        if (keeper != null && keeper.read().join() instanceof StoreAnswer.Seen) {
+        var session = session(id);
+        if (session != null && session.read().join() instanceof StoreAnswer.Seen) {
             return Optional.empty();
         }
         synchronized (this) {
@@ -309,13 +309,13 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
 
     // ---- requests of the loop -------------------------------------------------------------------------------------
 
-    private synchronized @Nullable StoreKeeper keeper(String id) {
-        return keepers.get(key(id));
+    private synchronized @Nullable StoreSession session(String id) {
+        return sessions.get(key(id));
     }
 
     @Override
     public void read(String store) {
-        ask(store, reading, StoreKeeper::read);
+        ask(store, reading, StoreSession::read);
     }
 
     @Override
@@ -323,8 +323,8 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
         ask(store, writing, open -> open.write(over, vote));
     }
 
-    private void ask(String id, AtomicBoolean busy, Function<StoreKeeper, CompletableFuture<StoreAnswer>> question) {
-        var open = keeper(id);
+    private void ask(String id, AtomicBoolean busy, Function<StoreSession, CompletableFuture<StoreAnswer>> question) {
+        var open = session(id);
         if (key(id).equals(FIRST)) {
             firstId = id;
         }
@@ -361,9 +361,9 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
         var problems = new ArrayList<Diagnostic>();
         var voting = state.store();
         var configured = settings.store();
-        if (voting != null && !keepers.containsKey(key(voting.id()))) {
+        if (voting != null && !sessions.containsKey(key(voting.id()))) {
             problems.add(notConfigured());
-        } else if (voting == null && keepers.isEmpty() && configured.isPresent()) {
+        } else if (voting == null && sessions.isEmpty() && configured.isPresent()) {
             problems.add(Diagnostic.warning(
                     "ark.store has no effect",
                     "this cluster has no store",
@@ -377,6 +377,6 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        keepers.values().forEach(StoreKeeper::close);
+        sessions.values().forEach(StoreSession::close);
     }
 }

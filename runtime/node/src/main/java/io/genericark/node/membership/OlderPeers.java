@@ -23,7 +23,7 @@ public final class OlderPeers {
 
     public synchronized void hear(Datagram datagram, long now) {
         var before = peers.get(datagram.from());
-        if (before == null || now - before.last() > PRESENT_NANOS || datagram instanceof Datagram.Greeting) {
+        if (before == null || now - before.last() > PRESENT_NANOS || datagram instanceof Datagram.Hello) {
             peers.put(datagram.from(), new Heard(now, now));
         } else {
             peers.put(datagram.from(), new Heard(before.greeted(), now));

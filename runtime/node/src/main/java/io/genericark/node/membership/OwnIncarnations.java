@@ -3,7 +3,7 @@ package io.genericark.node.membership;
 import io.genericark.core.NodeId;
 import io.genericark.durable.IdentityFile;
 import io.genericark.durable.NodeIdentity;
-import io.genericark.durable.Stored;
+import io.genericark.durable.ReadResult;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +29,7 @@ public final class OwnIncarnations {
         this.cluster = cluster;
         this.self = self;
         this.wallMillis = wallMillis;
-        before = file.read() instanceof Stored.Present<NodeIdentity>(NodeIdentity last) ? last.incarnation() : 0;
+        before = file.read() instanceof ReadResult.Present<NodeIdentity>(NodeIdentity last) ? last.incarnation() : 0;
         next(0);
     }
 

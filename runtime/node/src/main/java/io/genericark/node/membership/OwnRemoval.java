@@ -4,7 +4,7 @@ import io.genericark.consensus.RatisConsensus;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Welcome;
 import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.ReplicatedState;
@@ -22,7 +22,7 @@ public final class OwnRemoval {
     private static final long LONGEST_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final NodeId self;
-    private final ReplicatedState keeper;
+    private final ReplicatedState replicatedState;
     private final ConsensusLog log;
     /** Nodes whose last greeting says that this one is none of theirs. */
     private final Set<String> refusing = ConcurrentHashMap.newKeySet();
@@ -30,9 +30,9 @@ public final class OwnRemoval {
     private volatile boolean begun;
     private OptionalLong waitingSince = OptionalLong.empty();
 
-    public OwnRemoval(NodeId self, ReplicatedState keeper, ConsensusLog log) {
+    public OwnRemoval(NodeId self, ReplicatedState replicatedState, ConsensusLog log) {
         this.self = self;
-        this.keeper = keeper;
+        this.replicatedState = replicatedState;
         this.log = log;
     }
 
@@ -45,11 +45,11 @@ public final class OwnRemoval {
     }
 
     /** A member greets this node. */
-    public void hear(Greeting greeting) {
-        if (greeting.welcome() == Welcome.NOT_A_NODE) {
-            refusing.add(greeting.from());
+    public void hear(Hello hello) {
+        if (hello.welcome() == Welcome.NOT_A_NODE) {
+            refusing.add(hello.from());
         } else {
-            refusing.remove(greeting.from());
+            refusing.remove(hello.from());
         }
     }
 
@@ -72,7 +72,7 @@ public final class OwnRemoval {
     }
 
     private boolean hasLeft() {
-        var node = keeper.state().nodes().get(self);
+        var node = replicatedState.state().nodes().get(self);
         return begun && (node == null || node.presence() == MembershipState.LEFT);
     }
 

@@ -3,7 +3,7 @@ package io.genericark.node.membership;
 import io.genericark.codec.FormatLevels;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterNode;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -17,16 +17,15 @@ public final class PeerVersions {
     /** Stands for a version that does not report itself. */
     private static final String OLDER = "older";
 
-    private final Map<NodeId, Greeting> newest = new ConcurrentHashMap<>();
+    private final Map<NodeId, Hello> newest = new ConcurrentHashMap<>();
 
-    public void hear(Greeting greeting) {
-        newest.merge(
-                new NodeId(greeting.from()), greeting, (last, next) -> Greetings.isOlder(next, last) ? last : next);
+    public void hear(Hello hello) {
+        newest.merge(new NodeId(hello.from()), hello, (last, next) -> PeerHellos.isOlder(next, last) ? last : next);
     }
 
     /** The newest format level that the sender of this greeting reads. */
-    static int formatLevel(Greeting greeting) {
-        return Math.max(FormatLevels.OLDEST, greeting.build().formatLevel());
+    static int formatLevel(Hello hello) {
+        return Math.max(FormatLevels.OLDEST, hello.build().formatLevel());
     }
 
     /** The newest format level that the current incarnation of a node reads; empty when it was not heard. */

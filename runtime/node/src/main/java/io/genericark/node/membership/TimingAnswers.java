@@ -25,7 +25,7 @@ public final class TimingAnswers {
         this.propose = propose;
     }
 
-    public void round() {
+    public void tick() {
         var now = state.get();
         var change = now.reconfiguration().timing();
         var node = now.nodes().get(settings.self());

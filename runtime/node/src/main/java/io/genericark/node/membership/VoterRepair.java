@@ -2,7 +2,7 @@ package io.genericark.node.membership;
 
 import io.genericark.consensus.RatisConsensus;
 import io.genericark.core.NodeId;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.store.voter.PeerId;
 import java.io.IOException;
@@ -41,8 +41,8 @@ final class VoterRepair {
             RatisConsensus consensus,
             UUID formation,
             Set<NodeId> members,
-            Map<NodeId, Greeting> heard,
-            Predicate<Greeting> isLost) {
+            Map<NodeId, Hello> heard,
+            Predicate<Hello> isLost) {
         var voters = consensus.voters().committed();
         if (voters.isEmpty() || changing.get()) {
             return;
@@ -53,16 +53,16 @@ final class VoterRepair {
             change(consensus, remaining, "the voters are now " + remaining);
             return;
         }
-        for (var greeting : heard.values()) {
-            var peer = new PeerId(greeting.from());
+        for (var hello : heard.values()) {
+            var peer = new PeerId(hello.from());
             var isVoter = voters.get().contains(peer);
             var next = new TreeSet<>(voters.get());
-            if (greeting.standing() == Standing.EMPTY && isVoter && isLost.test(greeting)) {
+            if (hello.standing() == Standing.EMPTY && isVoter && isLost.test(hello)) {
                 next.remove(peer);
                 change(consensus, next, peer + " lost its disk: removed from the voters until it can be added again");
                 return;
             }
-            if (greeting.formation().equals(formation) && !isVoter && members.contains(new NodeId(greeting.from()))) {
+            if (hello.formation().equals(formation) && !isVoter && members.contains(new NodeId(hello.from()))) {
                 next.add(peer);
                 change(consensus, next, peer + " has caught up and is a voter");
                 return;
@@ -103,7 +103,7 @@ final class VoterRepair {
     }
 
     /** Whether an empty peer is no longer a voter, so that it may join the log. */
-    boolean isRemoved(RatisConsensus consensus, Greeting peer) {
+    boolean isRemoved(RatisConsensus consensus, Hello peer) {
         return !changing.get()
                 && consensus
                         .voters()

@@ -4,8 +4,8 @@ import io.genericark.core.NodeId;
 import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.node.NodeView;
 import io.genericark.heartbeat.HeartbeatPaths;
-import io.genericark.node.alert.AlertRounds;
-import io.genericark.node.alert.AlertRounds.Standing;
+import io.genericark.node.alert.AlertMonitor;
+import io.genericark.node.alert.AlertMonitor.Standing;
 import io.genericark.node.alert.SenderProcess;
 import io.genericark.node.common.NodeProblems;
 import io.genericark.node.common.NodeSettings;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives {@link AlertRounds} the commands of the log and the time, on a thread for which nothing else waits. */
+/** Gives {@link AlertMonitor} the commands of the log and the time, on a thread for which nothing else waits. */
 public final class NodeAlerts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAlerts.class);
     private static final long EVERY_MILLIS = 1_000;
@@ -32,11 +32,11 @@ public final class NodeAlerts implements AutoCloseable {
     private static final int MOST_WAITING = 200;
 
     private final NodeId self;
-    private final ReplicatedState keeper;
+    private final ReplicatedState replicatedState;
     private final Ports.Clocks clocks;
     private final Supplier<NodeView> view;
     private final Supplier<String> reboot;
-    private final AlertRounds rounds;
+    private final AlertMonitor monitor;
     private final AtomicInteger waiting = new AtomicInteger();
     private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("alerts").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
@@ -44,7 +44,7 @@ public final class NodeAlerts implements AutoCloseable {
 
     public NodeAlerts(
             NodeSettings settings,
-            ReplicatedState keeper,
+            ReplicatedState replicatedState,
             NodeProblems problems,
             HeartbeatPaths paths,
             Ports.Clocks clocks,
@@ -52,37 +52,38 @@ public final class NodeAlerts implements AutoCloseable {
             Supplier<String> reboot) {
         this.reboot = reboot;
         this.self = settings.self();
-        this.keeper = keeper;
+        this.replicatedState = replicatedState;
         this.clocks = clocks;
         this.view = view;
         var directory = settings.stateDir().resolve("alerts").toAbsolutePath();
-        rounds = new AlertRounds(
-                new AlertRounds.Self(settings.cluster(), self, settings.alertsFile(), settings.secretsDir(), directory),
+        monitor = new AlertMonitor(
+                new AlertMonitor.Self(
+                        settings.cluster(), self, settings.alertsFile(), settings.secretsDir(), directory),
                 paths.news(),
                 new SenderProcess(directory, settings.secretsDir().toAbsolutePath()));
-        problems.ask(rounds::problems);
-        keeper.onCommand(this::applied);
-        var _ = timer.scheduleWithFixedDelay(this::round, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        problems.ask(monitor::problems);
+        replicatedState.onCommand(this::applied);
+        var _ = timer.scheduleWithFixedDelay(this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void applied(AppliedCommand applied) {
-        if (rounds.isWanted() && waiting.get() < MOST_WAITING) {
+        if (monitor.isWanted() && waiting.get() < MOST_WAITING) {
             waiting.incrementAndGet();
             timer.execute(() -> {
                 waiting.decrementAndGet();
-                guarded(() -> rounds.apply(applied, now()));
+                guarded(() -> monitor.apply(applied, now()));
             });
         }
     }
 
-    private void round() {
-        guarded(() -> rounds.round(new AlertRounds.Moment(
-                keeper.state(), standing(), obstacle(), reboot.get(), clocks.wallMillis(), now())));
+    private void tick() {
+        guarded(() -> monitor.tick(new AlertMonitor.Moment(
+                replicatedState.state(), standing(), obstacle(), reboot.get(), clocks.wallMillis(), now())));
     }
 
-    /** See {@link AlertRounds#hasTold}. */
+    /** See {@link AlertMonitor#hasTold}. */
     public boolean hasTold(String rebootReason) {
-        return rounds.hasTold(rebootReason);
+        return monitor.hasTold(rebootReason);
     }
 
     private long now() {

@@ -2,8 +2,8 @@ package io.genericark.node.monitoring;
 
 import io.genericark.core.Tag;
 import io.genericark.durable.DurableFile;
+import io.genericark.durable.ReadResult;
 import io.genericark.durable.StateDirectory;
-import io.genericark.durable.Stored;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ public final class RebootCommand implements RebootEscalation.Machine {
     @Override
     public SortedSet<Tag> rebootedFor() throws IOException {
         return switch (file.read()) {
-            case Stored.Absent<byte[]>() -> new TreeSet<>();
-            case Stored.Present<byte[]>(byte[] content) ->
+            case ReadResult.Absent<byte[]>() -> new TreeSet<>();
+            case ReadResult.Present<byte[]>(byte[] content) ->
                 new String(content, StandardCharsets.UTF_8)
                         .lines()
                         .map(Tag::new)

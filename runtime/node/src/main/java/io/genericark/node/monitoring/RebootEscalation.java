@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reboots this machine when {@link Reboots} says so: first an alert, then the command. For the same resource it does so only once, until that has
- * been in service for ten minutes or an operator has taken it out of service. {@link #round} is for one thread, and blocks.
+ * been in service for ten minutes or an operator has taken it out of service. {@link #tick} is for one thread, and blocks.
  */
 public final class RebootEscalation {
     public static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -90,7 +90,7 @@ public final class RebootEscalation {
      * @param state what a majority has committed by now
      * @param isTold whether the alert with this reason has arrived
      */
-    public void round(ClusterState state, Predicate<String> isTold) throws InterruptedException {
+    public void tick(ClusterState state, Predicate<String> isTold) throws InterruptedException {
         try {
             var spent = forgetOldReboots(state);
             var due = Reboots.due(state, self);

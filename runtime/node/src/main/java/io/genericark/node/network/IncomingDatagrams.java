@@ -3,7 +3,7 @@ package io.genericark.node.network;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.heartbeat.Datagram;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.heartbeat.HeartbeatListener;
 import io.genericark.node.common.ReplicatedState;
@@ -17,22 +17,22 @@ import java.util.function.Consumer;
 /** Passes what other nodes send to the part of this node that handles it. Thread-safe. */
 public record IncomingDatagrams(
         NodeId self,
-        ReplicatedState keeper,
+        ReplicatedState replicatedState,
         OlderPeers older,
         OwnRemoval removal,
         PeerVersions versions,
         DelayMeter meter,
-        Consumer<Greeting> greetings,
+        Consumer<Hello> greetings,
         Consumer<NodeEvent> events)
         implements HeartbeatListener {
 
     @Override
     public void heard(Datagram datagram, long at) {
         older.hear(datagram, at);
-        if (datagram instanceof Greeting greeting) {
-            removal.hear(greeting);
-            versions.hear(greeting);
-            greetings.accept(greeting);
+        if (datagram instanceof Hello hello) {
+            removal.hear(hello);
+            versions.hear(hello);
+            greetings.accept(hello);
         } else {
             UdpPaths.event(datagram).ifPresent(events);
         }
@@ -52,7 +52,7 @@ public record IncomingDatagrams(
      * once it is being added. It does not answer other empty nodes, because with them it would form another cluster.
      */
     @Override
-    public boolean answers(Greeting stranger) {
-        return keeper.state().nodes().containsKey(self) || stranger.standing() == Standing.WITH_LEADER;
+    public boolean answers(Hello stranger) {
+        return replicatedState.state().nodes().containsKey(self) || stranger.standing() == Standing.WITH_LEADER;
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Tests whether this node is cut off from its clients: whether any of the configured hosts answers. It has no vote. {@link #round} is for one
+ * Tests whether this node is cut off from its clients: whether any of the configured hosts answers. It has no vote. {@link #tick} is for one
  * thread, and blocks for a few seconds at most.
  */
 public final class RemoteHosts {
@@ -54,7 +54,7 @@ public final class RemoteHosts {
         return hosts.isEmpty() ? Duration.ZERO : INTERVAL;
     }
 
-    public void round() {
+    public void tick() {
         failures = anyAnswers() ? 0 : failures + 1;
         if (failures >= ACT_AFTER) {
             CutOffNode.commands(state.get(), self, self + " is cut off: " + why())

@@ -75,7 +75,7 @@ public final class UdpPaths implements Ports.Paths {
                         }));
             case Datagram.LastWill w ->
                 Optional.of(new NodeEvent.LastWillReceived(new NodeId(w.from()), w.incarnation()));
-            case Datagram.Greeting g -> Optional.empty();
+            case Datagram.Hello g -> Optional.empty();
         };
     }
 }

@@ -22,15 +22,15 @@ final class StoreVoter implements PassiveVoter {
     /** After a failure, a hundredth of the usual interval. */
     private static final int SOONER = 100;
 
-    private final StoreKeeper keeper;
+    private final StoreSession session;
     private final StoreSettings settings;
     private final LongSupplier bootNanos;
     private final PeerId id;
     private long catchUpFrom = Long.MIN_VALUE;
     private long catchUpUntil = Long.MIN_VALUE;
 
-    StoreVoter(StoreKeeper keeper, StoreSettings settings, LongSupplier bootNanos) {
-        this.keeper = keeper;
+    StoreVoter(StoreSession session, StoreSettings settings, LongSupplier bootNanos) {
+        this.session = session;
         this.settings = settings;
         this.bootNanos = bootNanos;
         this.id = PassiveVoter.named(settings.store());
@@ -43,10 +43,10 @@ final class StoreVoter implements PassiveVoter {
 
     @Override
     public <R> R vote(Function<VoterState, Step<R>> step) throws IOException {
-        if (!keeper.hasVote()) {
+        if (!session.hasVote()) {
             throw notOurs();
         }
-        return keeper.stepInContact(this::isOurs, step);
+        return session.stepInContact(this::isOurs, step);
     }
 
     @Override
@@ -60,7 +60,7 @@ final class StoreVoter implements PassiveVoter {
     }
 
     private <R> R follow(BooleanSupplier isDueAtRest, Function<VoterState, Step<R>> step) throws IOException {
-        var answer = keeper.stepFromMemory(step);
+        var answer = session.stepFromMemory(step);
         if (answer.isPresent()) {
             return answer.get();
         }
@@ -75,13 +75,13 @@ final class StoreVoter implements PassiveVoter {
     private <R> R askObject(BooleanSupplier isDueAtRest, Function<VoterState, Step<R>> step)
             throws IOException, InterruptedException {
         try {
-            if (!keeper.hasVote() && isDueAtRest.getAsBoolean()) {
-                return keeper.step(keeper::mayCatchUp, step);
+            if (!session.hasVote() && isDueAtRest.getAsBoolean()) {
+                return session.step(session::mayCatchUp, step);
             }
-            if (!keeper.awaitVote(NAP)) {
+            if (!session.awaitVote(NAP)) {
                 throw notOurs();
             }
-            return keeper.step(this::isOurs, step);
+            return session.step(this::isOurs, step);
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
@@ -106,7 +106,7 @@ final class StoreVoter implements PassiveVoter {
 
     private synchronized boolean mayCatchUp(long committed) {
         var now = bootNanos.getAsLong();
-        if (committed <= keeper.lastEntry()) {
+        if (committed <= session.lastEntry()) {
             return false;
         }
         if (now >= catchUpFrom) {

@@ -34,7 +34,7 @@ class NodeHistoryTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final ReplicatedState keeper = new ReplicatedState();
+    private final ReplicatedState replicatedState = new ReplicatedState();
     private NodeHistory history = new NodeHistory(A, new HistoryRecorder(new HistoryFiles(directory)));
     private long index;
 
@@ -42,7 +42,7 @@ class NodeHistoryTest {
     void aShortStory() {
         var recorder = new HistoryRecorder(new HistoryFiles(directory));
         recorder.follow(new UUID(1, 1));
-        keeper.onCommand(recorder::applied);
+        replicatedState.onCommand(recorder::applied);
         history = new NodeHistory(A, recorder);
         apply(new Command.Form("test", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER))));
         apply(new Command.Join(A, 1));
@@ -58,7 +58,7 @@ class NodeHistoryTest {
 
     private void apply(Command command) {
         index++;
-        keeper.apply(index, Codec.encode(new Submission(command, "alice", 1_000 * index)));
+        replicatedState.apply(index, Codec.encode(new Submission(command, "alice", 1_000 * index)));
     }
 
     private List<String> latest(String tag, String node, long since, int count) {

@@ -151,7 +151,7 @@ class NodeLogsTest {
         var refusal = new Rejection(Rejection.Kind.NOT_FOUND, Message.of("there is no resource web"));
         audit.record(NOON, set, "alice", new AdminReply.Submitted(new SubmitResult.Accepted(7, List.of())));
         audit.record(NOON, set, "bob", new AdminReply.Submitted(new SubmitResult.Refused(8, refusal)));
-        audit.record(NOON, new AdminRequest.Look(), "bob", new AdminReply.PluginList(List.of()));
+        audit.record(NOON, new AdminRequest.GetSnapshot(), "bob", new AdminReply.PluginList(List.of()));
         var plugin = new AdminRequest.ChangePlugin(AdminRequest.PluginChange.INSTALL, "/tmp/kit.jar");
         audit.record(NOON, plugin, "bob", new AdminReply.PluginChanged("installed kit 1.0"));
         for (var i = 0; i < 5; i++) {

@@ -5,8 +5,8 @@ import io.genericark.alert.Outbox.Box;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.heartbeat.PeerNews;
-import io.genericark.node.alert.AlertRounds.Moment;
-import io.genericark.node.alert.AlertRounds.Standing;
+import io.genericark.node.alert.AlertMonitor.Moment;
+import io.genericark.node.alert.AlertMonitor.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,30 +52,30 @@ final class AlertingNodes {
         for (var id : List.of(ThreeNodes.A, ThreeNodes.B, ThreeNodes.C)) {
             start(id);
         }
-        rounds(1);
+        ticks(1);
     }
 
     /** One node and its process that sends. */
-    private final class Node implements PeerNews, AlertRounds.Sending {
+    private final class Node implements PeerNews, AlertMonitor.Sending {
         private final NodeId id;
         private final Outbox outbox;
-        private final AlertRounds rounds;
+        private final AlertMonitor monitor;
         private int applied = log.commands.size();
 
         Node(NodeId id) {
             this.id = id;
             var own = directory.resolve(id.value());
             outbox = new Outbox(own);
-            rounds = new AlertRounds(
-                    new AlertRounds.Self("test", id, directory.resolve("alerts.conf"), directory, own), this, this);
+            monitor = new AlertMonitor(
+                    new AlertMonitor.Self("test", id, directory.resolve("alerts.conf"), directory, own), this, this);
         }
 
-        void round() throws IOException {
+        void tick() throws IOException {
             for (; applied < log.commands.size(); applied++) {
-                rounds.apply(log.commands.get(applied), log.now);
+                monitor.apply(log.commands.get(applied), log.now);
             }
             var obstacle = obstacles.getOrDefault(id, "");
-            rounds.round(new Moment(
+            monitor.tick(new Moment(
                     log.state(),
                     obstacle.isEmpty() ? Standing.WITH_QUORUM : Standing.JOINED,
                     obstacle,
@@ -86,11 +86,11 @@ final class AlertingNodes {
 
         @Override
         public void start(long now) throws IOException {
-            for (var letter : outbox.list(Box.WAITING)) {
-                if (!hanging.contains(letter.destination())) {
-                    var alert = outbox.read(letter, Box.WAITING).orElseThrow();
-                    received.add(letter.destination() + " from " + alert.node() + ": " + alert.line());
-                    outbox.done(letter, Box.SENT);
+            for (var entry : outbox.list(Box.WAITING)) {
+                if (!hanging.contains(entry.destination())) {
+                    var alert = outbox.read(entry, Box.WAITING).orElseThrow();
+                    received.add(entry.destination() + " from " + alert.node() + ": " + alert.line());
+                    outbox.done(entry, Box.SENT);
                 }
             }
         }
@@ -138,23 +138,23 @@ final class AlertingNodes {
     }
 
     /** So many seconds, in each of which every node that runs has a round. */
-    void rounds(int seconds) throws IOException {
+    void ticks(int seconds) throws IOException {
         for (var i = 0; i < seconds; i++) {
             log.now += 1_000;
             for (var node : running.values()) {
-                node.round();
+                node.tick();
             }
         }
     }
 
     List<String> problems(NodeId id) {
-        return Objects.requireNonNull(running.get(id)).rounds.problems().stream()
+        return Objects.requireNonNull(running.get(id)).monitor.problems().stream()
                 .map(Diagnostic::sentence)
                 .toList();
     }
 
     boolean hasTold(NodeId id, String rebootReason) {
-        return Objects.requireNonNull(running.get(id)).rounds.hasTold(rebootReason);
+        return Objects.requireNonNull(running.get(id)).monitor.hasTold(rebootReason);
     }
 
     void configure(String text) throws IOException {

@@ -22,21 +22,21 @@ class ReplicatedStateTest {
     private static final long INDEX = 7;
     private static final Tag WEB = new Tag("web");
 
-    private final ReplicatedState keeper = new ReplicatedState();
+    private final ReplicatedState replicatedState = new ReplicatedState();
 
     @Test
     void whoWaitsForAnIndexSeesTheStateOfThatIndex() throws Exception {
         var seen = new CompletableFuture<Long>();
         Thread.ofVirtual().start(() -> {
             try {
-                keeper.awaitApplied(INDEX, Duration.ofMinutes(1));
-                seen.complete(keeper.state().index());
+                replicatedState.awaitApplied(INDEX, Duration.ofMinutes(1));
+                seen.complete(replicatedState.state().index());
             } catch (InterruptedException e) {
                 seen.completeExceptionally(e);
             }
         });
 
-        keeper.apply(INDEX, submitted(new Command.Remove(WEB)));
+        replicatedState.apply(INDEX, submitted(new Command.Remove(WEB)));
 
         assertThat(seen.get(1, TimeUnit.MINUTES)).isEqualTo(INDEX);
     }
@@ -71,12 +71,12 @@ class ReplicatedStateTest {
     @Test
     void aListenerThatFailsKeepsNoOtherPartFromTheNews() {
         var heard = new ArrayList<Long>();
-        keeper.onState(state -> {
+        replicatedState.onState(state -> {
             throw new IllegalStateException("a bug");
         });
-        keeper.onState(state -> heard.add(state.index()));
+        replicatedState.onState(state -> heard.add(state.index()));
 
-        keeper.apply(INDEX, submitted(new Command.Remove(WEB)));
+        replicatedState.apply(INDEX, submitted(new Command.Remove(WEB)));
 
         assertThat(heard).containsExactly(INDEX);
     }
@@ -87,8 +87,8 @@ class ReplicatedStateTest {
 
     @Test
     void anIndexThatIsNeverAppliedIsNotWaitedForForEver() throws Exception {
-        keeper.awaitApplied(INDEX, Duration.ofMillis(20));
+        replicatedState.awaitApplied(INDEX, Duration.ofMillis(20));
 
-        assertThat(keeper.state().index()).isZero();
+        assertThat(replicatedState.state().index()).isZero();
     }
 }

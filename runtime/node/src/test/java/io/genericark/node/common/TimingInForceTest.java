@@ -102,7 +102,7 @@ class TimingInForceTest {
 
     private List<Command> answers(ClusterState state) {
         var proposed = new ArrayList<Command>();
-        new TimingAnswers(settings, () -> state, proposed::add).round();
+        new TimingAnswers(settings, () -> state, proposed::add).tick();
         return proposed;
     }
 

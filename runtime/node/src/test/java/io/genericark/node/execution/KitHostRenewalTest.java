@@ -17,8 +17,8 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.process.Boottime;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,23 +49,24 @@ class KitHostRenewalTest {
     @TempDir
     private Path directory;
 
-    private final Mark mark = new Mark("ARK_GUARD", UUID.randomUUID().toString());
+    private final ProcessMarker mark =
+            new ProcessMarker("ARK_GUARD", UUID.randomUUID().toString());
     private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
-    private GuardAndKitHost hands;
+    private GuardedExecutor executor;
 
     @BeforeEach
     void start() throws IOException {
         script("restore", "true");
         script("remove", "true");
         script("quickCheck", "true");
-        hands = new GuardAndKitHost(guard(), launch(), events::add, ready -> {}, notice -> {}, late -> {});
-        hands.letGo(1, "start");
-        until(() -> hands.kitHosts().state().startsWith("running, 1 kits"));
+        executor = new GuardedExecutor(guard(), launch(), events::add, ready -> {}, notice -> {}, late -> {});
+        executor.releaseAll(1, "start");
+        until(() -> executor.kitHosts().state().startsWith("running, 1 kits"));
     }
 
     @AfterEach
     void end() {
-        hands.close();
+        executor.close();
         MarkedProcesses.killAll(mark, Duration.ofMinutes(1));
     }
 
@@ -107,8 +108,8 @@ class KitHostRenewalTest {
 
     @Test
     void whatAKitHostThatIsStillStartingCannotBeginInTimeIsSaidToHaveNotBegun() throws Exception {
-        hands.letGo(2, "the kit-host starts anew");
-        hands.start(order(1, "steady", Action.QUICK_CHECK, 1));
+        executor.releaseAll(2, "the kit-host starts anew");
+        executor.start(order(1, "steady", Action.QUICK_CHECK, 1));
         awaitFinished(1);
         assertThat(result(1).outcome()).isEqualTo(ActionResult.Outcome.TIMED_OUT);
         assertThat(result(1).reason()).contains("quickCheck did not start within 1 ms", "the kit-host is ");
@@ -119,13 +120,13 @@ class KitHostRenewalTest {
     }
 
     private CompletableFuture<FromHost.Ready> renewalThatWaits() {
-        var renewal = hands.kitHosts().renew();
-        until(() -> hands.kitHosts().state().contains("a new one takes over"));
+        var renewal = executor.kitHosts().renew();
+        until(() -> executor.kitHosts().state().contains("a new one takes over"));
         return renewal;
     }
 
     private void order(long id, String tag, Action action) {
-        hands.start(order(id, tag, action, HOUR_MILLIS));
+        executor.start(order(id, tag, action, HOUR_MILLIS));
     }
 
     private static ActionOrder order(long id, String tag, Action action, long timeoutMillis) {
@@ -158,7 +159,7 @@ class KitHostRenewalTest {
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> {
-                    hands.leaseUntil(Boottime.nanos() + TimeUnit.MILLISECONDS.toNanos(HOUR_MILLIS));
+                    executor.leaseUntil(Boottime.nanos() + TimeUnit.MILLISECONDS.toNanos(HOUR_MILLIS));
                     return condition.getAsBoolean();
                 });
     }

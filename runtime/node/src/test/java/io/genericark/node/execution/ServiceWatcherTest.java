@@ -7,8 +7,8 @@ import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.resource.Action;
-import io.genericark.process.Mark;
 import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,8 @@ class ServiceWatcherTest {
     private static final Tag WEB = new Tag("web");
     private static final NodeEvent EXITED = new NodeEvent.ProcessExited(WEB);
 
-    private final Mark mark = new Mark("ARK_GUARD", UUID.randomUUID().toString());
+    private final ProcessMarker mark =
+            new ProcessMarker("ARK_GUARD", UUID.randomUUID().toString());
     private final BlockingQueue<NodeEvent> events = new LinkedBlockingQueue<>();
     private final BlockingQueue<List<Long>> found = new LinkedBlockingQueue<>();
     private ServiceWatcher watcher;

@@ -46,21 +46,21 @@ class PushedKitsTest {
     void aPushIsWrittenOnceAndALaterEditStays() throws Exception {
         push("web", file("web.js", "pushed"));
         running(kits -> {
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 1L));
             assertThat(script("web.js")).hasContent("pushed");
             Files.writeString(script("web.js"), "edited");
             push("other", file("other.js", "x"));
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 1L, "other", 2L));
             assertThat(script("web.js")).hasContent("edited");
         });
         running(kits -> {
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 1L, "other", 2L));
             assertThat(script("web.js")).as("after a restart").hasContent("edited");
             push("web", file("web.js", "pushed again"));
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 3L, "other", 2L));
             assertThat(script("web.js")).hasContent("pushed again");
         });
@@ -71,11 +71,11 @@ class PushedKitsTest {
         push("web", file("web/restore", "1"), file("web/recover", "1"), file("lib/shared.js", "1"));
         push("mail", file("mail/restore", "1"), file("lib/shared.js", "1"));
         running(kits -> {
-            kits.look(state);
+            kits.follow(state);
             next();
             Files.writeString(script("web/data"), "not pushed");
             push("web", file("web/restore", "2"));
-            kits.look(state);
+            kits.follow(state);
             next();
             assertThat(script("web/restore")).hasContent("2");
             assertThat(script("web/recover")).doesNotExist();
@@ -88,7 +88,7 @@ class PushedKitsTest {
     void aKitForOtherNodesIsNotWritten() throws Exception {
         apply(new Command.PushKit("web", A, new TreeSet<>(List.of(A)), List.of(file("web.js", "x"))));
         running(kits -> {
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEmpty();
             assertThat(script("web.js")).doesNotExist();
         });
@@ -100,7 +100,7 @@ class PushedKitsTest {
         Files.createDirectories(home.resolve("scripts"));
         Files.writeString(script("web.js"), "newer");
         running(kits -> {
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 1L));
             assertThat(script("web.js")).hasContent("newer");
         });
@@ -112,7 +112,7 @@ class PushedKitsTest {
         push("broken", file("broken.js", "x"));
         push("web", file("web.js", "x"));
         running(kits -> {
-            kits.look(state);
+            kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 2L));
             assertThat(script("web.js")).hasContent("x");
         });

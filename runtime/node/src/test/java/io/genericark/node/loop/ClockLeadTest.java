@@ -40,37 +40,37 @@ class ClockLeadTest {
     @Test
     void aMachineThatRunsHasNothingToTell() {
         machine.runs(5_000);
-        assertThat(lead.look()).isEmpty();
+        assertThat(lead.poll()).isEmpty();
     }
 
     @Test
     void aShortStandstillMakesTheLeaseOlder() {
         machine.runs(100);
         machine.standsStill(200);
-        assertThat(lead.look()).contains(new NodeEvent.LeaseAged(200 * MILLI));
-        assertThat(lead.look()).isEmpty();
+        assertThat(lead.poll()).contains(new NodeEvent.LeaseAged(200 * MILLI));
+        assertThat(lead.poll()).isEmpty();
     }
 
     @Test
     void standstillsThatAreTooShortToBeFoundAddUp() {
         machine.standsStill(6);
-        assertThat(lead.look()).isEmpty();
+        assertThat(lead.poll()).isEmpty();
         machine.runs(50);
         machine.standsStill(6);
-        assertThat(lead.look()).contains(new NodeEvent.LeaseAged(12 * MILLI));
+        assertThat(lead.poll()).contains(new NodeEvent.LeaseAged(12 * MILLI));
     }
 
     @Test
     void aLongStandstillIsAJump() {
         machine.standsStill(251);
-        assertThat(lead.look()).contains(new NodeEvent.ClockJumped(251 * MILLI));
+        assertThat(lead.poll()).contains(new NodeEvent.ClockJumped(251 * MILLI));
     }
 
     @Test
     void aWallClockThatIsSetBackChangesNothingAndHidesNothingThatFollows() {
         machine.standsStill(-60_000);
-        assertThat(lead.look()).isEmpty();
+        assertThat(lead.poll()).isEmpty();
         machine.standsStill(100);
-        assertThat(lead.look()).contains(new NodeEvent.LeaseAged(100 * MILLI));
+        assertThat(lead.poll()).contains(new NodeEvent.LeaseAged(100 * MILLI));
     }
 }

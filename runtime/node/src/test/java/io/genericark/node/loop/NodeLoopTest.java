@@ -53,7 +53,7 @@ class NodeLoopTest {
 
         around.loop().run();
 
-        assertThat(around.letGo).containsExactly("the machine was paused for about 1500 ms");
+        assertThat(around.releaseSteps).containsExactly("the machine was paused for about 1500 ms");
     }
 
     @Test
@@ -108,9 +108,10 @@ class NodeLoopTest {
     }
 
     /** Holds a lease forever, and neither hears nor sends anything. */
-    private static final class Surroundings implements Ports.Clocks, Ports.Paths, Ports.Store, Ports.Hands, Ports.Host {
+    private static final class Surroundings
+            implements Ports.Clocks, Ports.Paths, Ports.Store, Ports.ResourceExecutor, Ports.Host {
         final Deque<Long> wallMillis = new ArrayDeque<>();
-        final List<String> letGo = new ArrayList<>();
+        final List<String> releaseSteps = new ArrayList<>();
         final List<String> notes = new ArrayList<>();
         final List<Command> proposed = new ArrayList<>();
         long pauseAtNextHeartbeatNanos;
@@ -170,8 +171,8 @@ class NodeLoopTest {
         }
 
         @Override
-        public void letGo(long number, String why) {
-            letGo.add(why);
+        public void releaseAll(long number, String why) {
+            releaseSteps.add(why);
             loop.end();
         }
 

@@ -7,7 +7,7 @@ import io.genericark.core.NodeId;
 import io.genericark.durable.Formation;
 import io.genericark.durable.LogOwnership.Entry;
 import io.genericark.heartbeat.Datagram.Build;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.heartbeat.Datagram.Welcome;
 import io.genericark.node.membership.Bootstrap.Entrance;
@@ -54,7 +54,7 @@ class BootstrapTest {
 
     @Test
     void aMajorityOfEmptyNodesFormsNothingNextToALog() {
-        var c = holding(C, Standing.WITHOUT_LEADER, Welcome.NONE, Greeting.NONE);
+        var c = holding(C, Standing.WITHOUT_LEADER, Welcome.NONE, Hello.NONE);
         assertThat(entrance(empty(B, 20), c)).isEmpty();
         assertThat(problems(empty(B, 20), c))
                 .singleElement()
@@ -66,7 +66,7 @@ class BootstrapTest {
 
     @Test
     void anEmptyNodeStaysOutOfALogWhoseVotersStillCountWhatItForgot() {
-        var b = holding(B, Standing.WITH_LEADER, Welcome.NONE, Greeting.NONE);
+        var b = holding(B, Standing.WITH_LEADER, Welcome.NONE, Hello.NONE);
         var c = holding(C, Standing.WITH_LEADER, Welcome.TO_BE_ADDED, new UUID(0, 11));
         assertThat(entrance(b, c)).as("the welcome is for an earlier disk").isEmpty();
         assertThat(problems(b, c))
@@ -108,7 +108,7 @@ class BootstrapTest {
     @Test
     void aFounderThatComesLateKnowsTheOthersToo() {
         var formation = founded(Map.of("node-a", NONCE, "node-b", new UUID(0, 99), "node-c", new UUID(0, 30)));
-        var b = new Greeting(
+        var b = new Hello(
                 "node-b",
                 1,
                 1,
@@ -124,7 +124,7 @@ class BootstrapTest {
 
     @Test
     void anAdministratorMayFormANewClusterOfAnEmptyMajorityOnly() {
-        var old = holding(C, Standing.WITHOUT_LEADER, Welcome.NONE, Greeting.NONE);
+        var old = holding(C, Standing.WITHOUT_LEADER, Welcome.NONE, Hello.NONE);
         assertThat(refusal(Standing.EMPTY, empty(B, 20))).isEmpty();
         assertThat(refusal(Standing.EMPTY, empty(B, 20), old)).isEmpty();
         assertThat(refusal(Standing.EMPTY, old)).get().asString().contains("needs 2", "found only 1");
@@ -140,18 +140,18 @@ class BootstrapTest {
 
     @Test
     void theOthersFollowTheOneThatWasAskedForANewCluster() {
-        var heard = heard(empty(B, 20), holding(C, Standing.WITHOUT_LEADER, Welcome.NONE, Greeting.NONE));
+        var heard = heard(empty(B, 20), holding(C, Standing.WITHOUT_LEADER, Welcome.NONE, Hello.NONE));
         var founded = Bootstrap.founded("c1", A, NONCE, members(), heard);
         assertThat(founded.formation()).isEqualTo(founded(Map.of("node-a", NONCE, "node-b", new UUID(0, 20))));
     }
 
-    private static Optional<String> refusal(Standing standing, Greeting... greetings) {
+    private static Optional<String> refusal(Standing standing, Hello... greetings) {
         return Bootstrap.refusal(A, standing, members(), heard(greetings));
     }
 
     @Test
     void logsOfTwoFormationsAreNamedOnBothSides() {
-        var heard = heard(holding(B, Standing.WITH_LEADER, Welcome.NONE, Greeting.NONE));
+        var heard = heard(holding(B, Standing.WITH_LEADER, Welcome.NONE, Hello.NONE));
         var problems = new FormationProblems(A, new UUID(8, 8), Standing.WITH_LEADER, members(), heard, 0).all();
         assertThat(problems).singleElement().satisfies(p -> {
             assertThat(p.what()).contains("node-b and node-a belong to different formations");
@@ -165,22 +165,22 @@ class BootstrapTest {
                 .isEmpty();
     }
 
-    private static Optional<Entrance> entrance(Greeting... greetings) {
+    private static Optional<Entrance> entrance(Hello... greetings) {
         return Bootstrap.entrance("c1", A, NONCE, members(), heard(greetings));
     }
 
-    private static List<Diagnostic> problems(Greeting... greetings) {
-        return new FormationProblems(A, Greeting.NONE, Standing.EMPTY, members(), heard(greetings), 0).all();
+    private static List<Diagnostic> problems(Hello... greetings) {
+        return new FormationProblems(A, Hello.NONE, Standing.EMPTY, members(), heard(greetings), 0).all();
     }
 
     private static SortedSet<NodeId> members() {
         return new TreeSet<>(List.of(A, B, C));
     }
 
-    private static SortedMap<NodeId, Greeting> heard(Greeting... greetings) {
-        var heard = new TreeMap<NodeId, Greeting>();
-        for (var greeting : greetings) {
-            heard.put(new NodeId(greeting.from()), greeting);
+    private static SortedMap<NodeId, Hello> heard(Hello... greetings) {
+        var heard = new TreeMap<NodeId, Hello>();
+        for (var hello : greetings) {
+            heard.put(new NodeId(hello.from()), hello);
         }
         return heard;
     }
@@ -189,21 +189,21 @@ class BootstrapTest {
         return Formation.of("c1", new TreeMap<>(founders));
     }
 
-    private static Greeting empty(NodeId from, long nonce) {
-        return new Greeting(
+    private static Hello empty(NodeId from, long nonce) {
+        return new Hello(
                 from.value(),
                 1,
                 1,
                 new UUID(0, nonce),
                 Standing.EMPTY,
-                Greeting.NONE,
+                Hello.NONE,
                 Welcome.NONE,
-                Greeting.NONE,
+                Hello.NONE,
                 0,
                 Build.UNREPORTED);
     }
 
-    private static Greeting holding(NodeId from, Standing standing, Welcome welcome, UUID welcomed) {
-        return new Greeting(from.value(), 1, 1, new UUID(0, 99), standing, LOG, welcome, welcomed, 0, Build.UNREPORTED);
+    private static Hello holding(NodeId from, Standing standing, Welcome welcome, UUID welcomed) {
+        return new Hello(from.value(), 1, 1, new UUID(0, 99), standing, LOG, welcome, welcomed, 0, Build.UNREPORTED);
     }
 }

@@ -14,7 +14,7 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.heartbeat.Datagram.Build;
-import io.genericark.heartbeat.Datagram.Greeting;
+import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
 import io.genericark.heartbeat.Datagram.Welcome;
 import java.util.List;
@@ -96,15 +96,15 @@ class UpgradeProgressTest {
     }
 
     private void hear(NodeId from, long incarnation, Build build) {
-        versions.hear(new Greeting(
+        versions.hear(new Hello(
                 from.value(),
                 incarnation,
                 1,
-                Greeting.NONE,
+                Hello.NONE,
                 Standing.WITH_LEADER,
-                Greeting.NONE,
+                Hello.NONE,
                 Welcome.NONE,
-                Greeting.NONE,
+                Hello.NONE,
                 0,
                 build));
     }

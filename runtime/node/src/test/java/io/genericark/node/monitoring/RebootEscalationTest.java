@@ -92,14 +92,14 @@ class RebootEscalationTest {
         fail();
         retry();
         fail();
-        rounds(5);
+        ticks(5);
         assertThat(escalation.reason()).isEmpty();
 
         retry();
-        rounds(5);
+        ticks(5);
         assertThat(escalation.reason()).as("while the last restart runs").isEmpty();
         fail();
-        rounds(5);
+        ticks(5);
 
         assertThat(machine.reboots).isOne();
         assertThat(escalation.reason())
@@ -110,12 +110,12 @@ class RebootEscalationTest {
     void itWaitsForTheAlertButNotForEver() throws Exception {
         isTold = false;
         failThreeTimes();
-        rounds(5);
+        ticks(5);
         assertThat(machine.reboots).isZero();
         assertThat(problems()).contains("a reboot is pending", "ark resource set web --policy reboot-after=off");
 
         nanos += RebootEscalation.ALERT_WAIT.toNanos();
-        rounds(1);
+        ticks(1);
 
         assertThat(machine.reboots).isOne();
     }
@@ -124,11 +124,11 @@ class RebootEscalationTest {
     void aRestartThatRunsDelaysTheRebootAndOneThatSucceedsCallsItOff() throws Exception {
         announce();
         retry();
-        rounds(5);
+        ticks(5);
         assertThat(escalation.reason()).isNotEmpty();
 
         succeed();
-        rounds(5);
+        ticks(5);
 
         assertThat(escalation.reason()).isEmpty();
         assertThat(machine.reboots).isZero();
@@ -149,7 +149,7 @@ class RebootEscalationTest {
         announce();
 
         apply(intervention);
-        rounds(5);
+        ticks(5);
 
         assertThat(escalation.reason()).isEmpty();
         assertThat(machine.reboots).isZero();
@@ -158,12 +158,12 @@ class RebootEscalationTest {
     @Test
     void aRebootThatDidNotHelpIsNotRepeatedUntilTheServiceHasBeenStable() throws Exception {
         failThreeTimes();
-        rounds(2);
+        ticks(2);
         boot();
-        rounds(1);
+        ticks(1);
         assertThat(problems()).as("while it starts").isEmpty();
         fail();
-        rounds(5);
+        ticks(5);
         assertThat(machine.reboots).isOne();
         assertThat(problems()).contains("does not reboot a second time");
 
@@ -178,7 +178,7 @@ class RebootEscalationTest {
     void whatCannotBeStoppedNeedsNoRestarts() throws Exception {
         apply(new Command.GiveUp(A, 1, epoch(), WEB, Action.RECOVER, "hangs"));
         apply(new Command.ReportBlocked(A, 1, epoch(), WEB, "in uninterruptible sleep"));
-        rounds(2);
+        ticks(2);
 
         assertThat(machine.reboots).isOne();
         assertThat(escalation.reason()).isEqualTo("recover of web failed on node-a: hangs, and web cannot be stopped");
@@ -188,7 +188,7 @@ class RebootEscalationTest {
     void aMachineThatCannotRememberTheRebootDoesNotReboot() throws Exception {
         machine.isFull = true;
         failThreeTimes();
-        rounds(5);
+        ticks(5);
 
         assertThat(machine.reboots).isZero();
         assertThat(problems()).contains("the reboot for web has failed", "no space left");
@@ -198,7 +198,7 @@ class RebootEscalationTest {
     void aCommandThatFailsIsReportedAndNotRepeated() throws Exception {
         machine.refuses = true;
         failThreeTimes();
-        rounds(5);
+        ticks(5);
 
         assertThat(machine.reboots).isOne();
         assertThat(escalation.reason()).isEmpty();
@@ -222,18 +222,18 @@ class RebootEscalationTest {
 
     private void announce() throws InterruptedException {
         failThreeTimes();
-        rounds(1);
+        ticks(1);
         assertThat(escalation.reason()).isNotEmpty();
     }
 
     private void runFor(Duration time) throws InterruptedException {
         retry();
         succeed();
-        rounds(1);
+        ticks(1);
         nanos += time.toNanos();
-        rounds(1);
+        ticks(1);
         fail();
-        rounds(5);
+        ticks(5);
     }
 
     private void boot() {
@@ -275,9 +275,9 @@ class RebootEscalationTest {
         state = result.state();
     }
 
-    private void rounds(int count) throws InterruptedException {
+    private void ticks(int count) throws InterruptedException {
         for (var i = 0; i < count; i++) {
-            escalation.round(state, _ -> isTold);
+            escalation.tick(state, _ -> isTold);
         }
     }
 

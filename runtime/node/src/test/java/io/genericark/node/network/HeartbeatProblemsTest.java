@@ -52,7 +52,7 @@ class HeartbeatProblemsTest {
         apply(new Command.Join(B, 1));
         apply(new Command.Join(C, 1));
         step(new NodeEvent.StateApplied(state));
-        step(new NodeEvent.LetGoFinished(1, io.genericark.core.node.ActionResult.OK));
+        step(new NodeEvent.ReleaseFinished(1, io.genericark.core.node.ActionResult.OK));
     }
 
     private void step(NodeEvent event) {
@@ -89,7 +89,7 @@ class HeartbeatProblemsTest {
                 Timing.DEFAULT,
                 new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, C, NodeRole.VOTER))));
         step(new NodeEvent.StateApplied(state));
-        step(new NodeEvent.LetGoFinished(1, io.genericark.core.node.ActionResult.OK));
+        step(new NodeEvent.ReleaseFinished(1, io.genericark.core.node.ActionResult.OK));
         rounds(25);
         assertThat(problems.find(view, List.of(), now))
                 .singleElement()

@@ -60,22 +60,22 @@ class RemoteHostsTest {
         assertThat(state.placementOf(WEB).owner()).isEqualTo(A);
     }
 
-    private void rounds(int count) {
+    private void ticks(int count) {
         for (var i = 0; i < count; i++) {
-            hosts.round();
+            hosts.tick();
         }
     }
 
     @Test
     void aNodeThatIsCutOffSaysSoAndThenGivesItsServicesToOneThatIsNot() {
-        rounds(2);
+        ticks(2);
         assertThat(hosts.problems()).isEmpty();
-        rounds(1);
+        ticks(1);
         assertThat(hosts.problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.sentence()).contains("no answer from router:1, other:2"));
         assertThat(proposed).isEmpty();
-        rounds(3);
+        ticks(3);
         proposed.forEach(this::apply);
         apply(new Command.Released(A, 1, state.placementOf(WEB).epoch(), WEB));
         assertThat(state.placementOf(WEB).owner()).isEqualTo(B);
@@ -84,17 +84,17 @@ class RemoteHostsTest {
     @Test
     void nothingMovesWhenNoNodeReachesTheHosts() {
         apply(new Command.ReportNode(B, 1, List.of(Diagnostic.warning(CutOffNode.PROBLEM, "no answer", "check"))));
-        rounds(100);
+        ticks(100);
         assertThat(proposed).isEmpty();
     }
 
     @Test
     void oneAnswerEndsTheSuspicion() {
-        rounds(5);
+        ticks(5);
         isCutOff = false;
-        rounds(1);
+        ticks(1);
         isCutOff = true;
-        rounds(5);
+        ticks(5);
         assertThat(proposed).isEmpty();
     }
 

@@ -31,7 +31,7 @@ final class Duo implements AutoCloseable {
 
     private final ObjectInMemory object = new ObjectInMemory();
     private final Map<PeerId, ObjectInMemory.Connection> paths = new HashMap<>();
-    private final Map<PeerId, StoreKeeper> keepers = new HashMap<>();
+    private final Map<PeerId, StoreSession> sessions = new HashMap<>();
     private final List<Relay> links;
     private final Trio peers;
     private boolean hasObject;
@@ -59,7 +59,7 @@ final class Duo implements AutoCloseable {
     }
 
     private void make() throws Exception {
-        try (StoreKeeper founder = newKeeper(peers.ids().getFirst())) {
+        try (StoreSession founder = newSession(peers.ids().getFirst())) {
             ask(founder.create(1));
         }
         hasObject = true;
@@ -69,8 +69,8 @@ final class Duo implements AutoCloseable {
     void addObject() throws Exception {
         make();
         for (PeerId peer : peers.ids()) {
-            keepers.put(peer, newKeeper(peer));
-            peers.peer(peer).use(keeper(peer).voter());
+            sessions.put(peer, newSession(peer));
+            peers.peer(peer).use(session(peer).voter());
         }
         addObjectAgain();
     }
@@ -89,19 +89,19 @@ final class Duo implements AutoCloseable {
     private boolean hasFollowed(PeerId leader) {
         return peers.peer(leader).view().peers().stream()
                 .anyMatch(progress ->
-                        progress.peer().equals(keeper(leader).voter().id()) && progress.committed() >= 0);
+                        progress.peer().equals(session(leader).voter().id()) && progress.committed() >= 0);
     }
 
     private ConsensusSettings withStore(ConsensusSettings settings) {
         if (!hasObject) {
             return settings;
         }
-        StoreKeeper keeper = newKeeper(settings.self());
-        keepers.put(settings.self(), keeper);
-        return settings.with(keeper.voter());
+        StoreSession session = newSession(settings.self());
+        sessions.put(settings.self(), session);
+        return settings.with(session.voter());
     }
 
-    private StoreKeeper newKeeper(PeerId self) {
+    private StoreSession newSession(PeerId self) {
         StoreSettings store = new StoreSettings(
                 STORE,
                 new NodeId(self.value()),
@@ -109,7 +109,7 @@ final class Duo implements AutoCloseable {
                 Duration.ofSeconds(3),
                 Duration.ofMillis(50),
                 Duration.ofMinutes(10));
-        return new StoreKeeper(path(self), peers.keys(self), store, System::nanoTime, confirmed -> {});
+        return new StoreSession(path(self), peers.keys(self), store, System::nanoTime, confirmed -> {});
     }
 
     /** All traffic between the peers takes so long from now on. */
@@ -121,8 +121,8 @@ final class Duo implements AutoCloseable {
         links.forEach(Relay::cut);
     }
 
-    void mend() {
-        links.forEach(Relay::mend);
+    void repair() {
+        links.forEach(Relay::repair);
     }
 
     Trio peers() {
@@ -144,13 +144,13 @@ final class Duo implements AutoCloseable {
                 .orElseThrow();
     }
 
-    private StoreKeeper keeper(PeerId peer) {
-        return Objects.requireNonNull(keepers.get(peer));
+    private StoreSession session(PeerId peer) {
+        return Objects.requireNonNull(sessions.get(peer));
     }
 
     void stop(PeerId peer) throws IOException {
         peers.stop(peer);
-        keeper(peer).close();
+        session(peer).close();
     }
 
     /** What a node does that suspects the other one. */
@@ -164,13 +164,13 @@ final class Duo implements AutoCloseable {
     }
 
     private boolean write(PeerId by, @Nullable NodeId of) throws Exception {
-        if (!(ask(keeper(by).read()) instanceof StoreAnswer.Seen seen)) {
+        if (!(ask(session(by).read()) instanceof StoreAnswer.Seen seen)) {
             return false;
         }
         StoreVote before = seen.vote();
         long number = of == null ? before.number() : before.number() + 1;
         StoreVote vote = new StoreVote(of, number, of != null && before.of() == null, before.votersVersion());
-        return ask(keeper(by).write(seen.writes(), vote)) instanceof StoreAnswer.Written;
+        return ask(session(by).write(seen.writes(), vote)) instanceof StoreAnswer.Written;
     }
 
     private StoreAnswer ask(CompletableFuture<StoreAnswer> answer) throws Exception {
@@ -179,7 +179,7 @@ final class Duo implements AutoCloseable {
 
     @Override
     public void close() {
-        keepers.values().forEach(StoreKeeper::close);
+        sessions.values().forEach(StoreSession::close);
         peers.close();
         links.forEach(Relay::close);
     }

@@ -258,7 +258,7 @@ class TwoPeersAndAnObjectTest {
                             .submit(Journal.bytes("never"), Duration.ofSeconds(3))
                             .get())
                     .hasCauseInstanceOf(SubmitException.class);
-            duo.mend();
+            duo.repair();
             duo.peers().submit(duo.other(follower), "together");
             duo.peers().awaitSame();
             assertThat(duo.peers().journal(follower).commands()).contains("cut0", "cut1", "cut2", "together");

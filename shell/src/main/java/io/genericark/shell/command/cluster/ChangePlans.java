@@ -23,7 +23,7 @@ import io.genericark.shell.definition.Definition;
 import io.genericark.shell.definition.ImpossibleChangeException;
 import io.genericark.shell.definition.Kept;
 import io.genericark.shell.definition.Surplus;
-import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.render.ChangesText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -57,12 +57,12 @@ final class ChangePlans {
     }
 
     /** The changes; fails if the cluster would refuse one of them. */
-    static ChangePlan find(ClusterSnapshot look, Definition wanted, Surplus surplus, NewParameters parameters) {
-        Plans.requireQuorum(look);
+    static ChangePlan find(ClusterSnapshot snapshot, Definition wanted, Surplus surplus, NewParameters parameters) {
+        Plans.requireQuorum(snapshot);
         try {
-            var plan =
-                    ChangePlan.of(look.state(), look.report().node(), wanted, surplus, parameters, new ShownValues());
-            plan.changes().forEach(change -> Plans.requireHeard(look, change.command()));
+            var plan = ChangePlan.of(
+                    snapshot.state(), snapshot.report().node(), wanted, surplus, parameters, new ShownValues());
+            plan.changes().forEach(change -> Plans.requireHeard(snapshot, change.command()));
             return plan;
         } catch (ImpossibleChangeException e) {
             throw new CommandFailure(
@@ -76,10 +76,10 @@ final class ChangePlans {
     }
 
     /** Prints the plan as the command's result. */
-    int print(ClusterSnapshot look, ChangePlan plan) {
+    int print(ClusterSnapshot snapshot, ChangePlan plan) {
         ark.print(
-                () -> ark.banner(look) + (plan.changes().isEmpty() ? unchanged() : "") + text(plan),
-                () -> Json.document("ark.cluster-plan/1", look, "plan", document(plan)),
+                () -> ark.banner(snapshot) + (plan.changes().isEmpty() ? unchanged() : "") + text(plan),
+                () -> Json.document("ark.cluster-plan/1", snapshot, "plan", document(plan)),
                 () -> subjects(plan));
         return plan.changes().isEmpty() ? Exit.OK.code() : Exit.HAS_CHANGES.code();
     }
@@ -103,7 +103,7 @@ final class ChangePlans {
     }
 
     /** Makes the changes in their order, and prints the result. Each one that others build on is waited for, whatever the options say. */
-    int make(ClusterSnapshot look, ChangePlan plan, WaitOptions wait) throws InterruptedException {
+    int make(ClusterSnapshot snapshot, ChangePlan plan, WaitOptions wait) throws InterruptedException {
         var made = 0;
         var started = new ArrayList<Tag>();
         try {
@@ -130,7 +130,7 @@ final class ChangePlans {
         }
         ark.print(
                 () -> plan.changes().isEmpty() ? unchanged() : "the cluster is now as " + file + " defines it\n",
-                () -> Json.document("ark.cluster-apply/1", look, "plan", document(plan)),
+                () -> Json.document("ark.cluster-apply/1", snapshot, "plan", document(plan)),
                 () -> subjects(plan));
         return exit.code();
     }
@@ -147,13 +147,13 @@ final class ChangePlans {
                     new AdminRequest.PushKit(push.name(), helpers, push.to(), CommandSubmitter.SUBMIT_MILLIS), wait);
             new KitLoading(ark, wait).await(push.name(), push.to());
         } else if (command instanceof Command.Switchover(Tag tag, NodeId to, String _, KitOverride _)) {
-            submitter.quietly(command, wait, look -> Progress.toService(look, tag, to));
+            submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
         } else if (command instanceof Command.Restart(Tag tag)) {
-            submitter.quietly(command, wait, look -> Progress.toService(look, tag, null));
+            submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, tag, null));
         } else if (command instanceof Command.Remove(Tag tag)) {
-            submitter.quietly(command, wait, look -> Progress.outOfService(look, tag));
+            submitter.quietly(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
         } else if (command instanceof Command.SetMode(NodeId node, NodeMode mode) && mode == NodeMode.STANDBY) {
-            submitter.quietly(command, wait, look -> Progress.empty(look, node));
+            submitter.quietly(command, wait, snapshot -> Progress.empty(snapshot, node));
         } else {
             submitter.quietly(command);
         }
@@ -164,7 +164,7 @@ final class ChangePlans {
         var exit = Exit.OK;
         for (var tag : started) {
             try {
-                new CommandSubmitter(ark).await(wait, look -> Progress.toService(look, tag, null));
+                new CommandSubmitter(ark).await(wait, snapshot -> Progress.toService(snapshot, tag, null));
             } catch (CommandFailure e) {
                 ark.tell(Message.of("ark: {}", e.getMessage()));
                 exit = e.exit();

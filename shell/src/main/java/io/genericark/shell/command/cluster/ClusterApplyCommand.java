@@ -56,17 +56,17 @@ final class ClusterApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var look = ark.node().look();
-        Plans.requireQuorum(look);
-        var wanted = DefinitionFile.read(file, look, new PaperKits(ark.node(), kits(look)), grammar);
+        var snapshot = ark.node().snapshot();
+        Plans.requireQuorum(snapshot);
+        var wanted = DefinitionFile.read(file, snapshot, new InMemoryKits(ark.node(), kits(snapshot)), grammar);
         var changes = ChangePlans.find(
-                look,
+                snapshot,
                 wanted,
                 delete ? Surplus.DELETE : Surplus.KEEP,
                 now ? NewParameters.NOW : NewParameters.AT_NEXT_RESTORE);
         var plans = new ChangePlans(ark, file.toString(), again());
         if (plan) {
-            return plans.print(look, changes);
+            return plans.print(snapshot, changes);
         }
         var text = plans.text(changes).stripTrailing();
         if (!text.isEmpty()) {
@@ -76,12 +76,12 @@ final class ClusterApplyCommand implements Callable<Integer> {
             ark.tell("nothing was done");
             return Exit.FAILED.code();
         }
-        return plans.make(look, changes, wait);
+        return plans.make(snapshot, changes, wait);
     }
 
     /** A resource that exists may have a kit that this node lacks. */
-    private static Set<String> kits(ClusterSnapshot look) {
-        return look.state().resources().values().stream().map(Resource::kit).collect(Collectors.toSet());
+    private static Set<String> kits(ClusterSnapshot snapshot) {
+        return snapshot.state().resources().values().stream().map(Resource::kit).collect(Collectors.toSet());
     }
 
     private String again() {

@@ -57,22 +57,22 @@ final class ClusterBackupCommand implements Callable<Integer> {
         if (Files.exists(file)) {
             throw taken();
         }
-        var look = ark.node().look();
-        if (!look.hasQuorum()) {
-            ark.tell(QuorumView.of(look).warning());
+        var snapshot = ark.node().snapshot();
+        if (!snapshot.hasQuorum()) {
+            ark.tell(QuorumView.of(snapshot).warning());
         }
-        var definition = Definition.of(look.state());
+        var definition = Definition.of(snapshot.state());
         var scripts = ark.node().kitFiles();
-        var backup = backup(look, definition, scripts);
+        var backup = backup(snapshot, definition, scripts);
         write(BackupText.of(backup));
-        var written = written(look, backup, scripts);
+        var written = written(snapshot, backup, scripts);
         ark.print(
                 () -> "wrote " + file + ": " + count(written.resources(), "resource") + ", "
                         + count(written.kits().size(), "script kit") + "\n",
-                () -> Json.document("ark.cluster-backup/1", look, "written", written),
+                () -> Json.document("ark.cluster-backup/1", snapshot, "written", written),
                 () -> List.of(file.toString()));
         written.missing().forEach(each -> ark.tell(Message.of("note: not in the backup: {}", each)));
-        SecretNotes.of(definition).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
+        DefinitionSecrets.of(definition).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
         return Exit.OK.code();
     }
 
@@ -80,9 +80,9 @@ final class ClusterBackupCommand implements Callable<Integer> {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 
-    private Backup backup(ClusterSnapshot look, Definition definition, AdminReply.KitFileList scripts) {
+    private Backup backup(ClusterSnapshot snapshot, Definition definition, AdminReply.KitFileList scripts) {
         var nodes = new TreeMap<String, String>();
-        look.state()
+        snapshot.state()
                 .nodes()
                 .values()
                 .forEach(node -> nodes.put(node.id().value(), node.role().name()));
@@ -90,37 +90,37 @@ final class ClusterBackupCommand implements Callable<Integer> {
                 .map(kit -> new SavedKit(
                         kit.name(),
                         kit.version(),
-                        version(look, look.report().node(), kit.name()).hash(),
+                        version(snapshot, snapshot.report().node(), kit.name()).hash(),
                         kit.files()))
                 .toList();
         return new Backup(
-                look.state().cluster(),
-                Instant.ofEpochMilli(look.nowMillis())
+                snapshot.state().cluster(),
+                Instant.ofEpochMilli(snapshot.nowMillis())
                         .truncatedTo(ChronoUnit.SECONDS)
                         .toString(),
                 Version.TEXT,
                 nodes,
                 ClusterExportCommand.text(definition).lines().toList(),
                 kits,
-                others(look, kits));
+                others(snapshot, kits));
     }
 
     /** As the node has last reported the kit. */
-    private static KitVersion version(ClusterSnapshot look, NodeId node, String kit) {
-        var report = look.state().kits().onNodes().get(node);
+    private static KitVersion version(ClusterSnapshot snapshot, NodeId node, String kit) {
+        var report = snapshot.state().kits().onNodes().get(node);
         var none = new KitVersion("", "");
         return report == null ? none : report.report().kits().getOrDefault(kit, none);
     }
 
-    private static SortedMap<String, String> others(ClusterSnapshot look, List<SavedKit> saved) {
+    private static SortedMap<String, String> others(ClusterSnapshot snapshot, List<SavedKit> saved) {
         var others = new TreeMap<String, String>();
-        for (Resource resource : look.state().resources().values()) {
+        for (Resource resource : snapshot.state().resources().values()) {
             var kit = KitCompatibility.bare(resource.kit());
             if (saved.stream().noneMatch(each -> each.name().equals(kit))) {
                 others.put(
                         kit,
                         resource.priorities().keySet().stream()
-                                .map(node -> version(look, node, kit).version())
+                                .map(node -> version(snapshot, node, kit).version())
                                 .filter(version -> !version.isEmpty())
                                 .findFirst()
                                 .orElse(""));
@@ -129,7 +129,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
         return others;
     }
 
-    private Written written(ClusterSnapshot look, Backup backup, AdminReply.KitFileList scripts) {
+    private Written written(ClusterSnapshot snapshot, Backup backup, AdminReply.KitFileList scripts) {
         var missing = new ArrayList<String>();
         backup.others().forEach((kit, version) -> {
             if (kit.indexOf(':') < 0) {
@@ -139,7 +139,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
         scripts.leftOut().forEach(each -> missing.add(each.source() + ": " + each.reason()));
         return new Written(
                 file.toString(),
-                look.state().resources().size(),
+                snapshot.state().resources().size(),
                 backup.kits().stream().map(SavedKit::name).toList(),
                 missing);
     }

@@ -32,20 +32,20 @@ final class ClusterExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var definition = Definition.of(look.state());
-        if (!look.hasQuorum()) {
-            ark.tell(QuorumView.of(look).warning());
+        var snapshot = ark.node().snapshot();
+        var definition = Definition.of(snapshot.state());
+        if (!snapshot.hasQuorum()) {
+            ark.tell(QuorumView.of(snapshot).warning());
         }
         ark.print(
                 () -> text(definition),
                 () -> Json.document(
                         "ark.cluster-export/1",
-                        look,
+                        snapshot,
                         "definition",
                         new Exported(
                                 DefinitionText.commands(definition),
-                                SecretNotes.of(definition).named().keySet())),
+                                DefinitionSecrets.of(definition).named().keySet())),
                 () -> definition.resources().keySet().stream()
                         .map(Object::toString)
                         .toList());
@@ -55,7 +55,7 @@ final class ClusterExportCommand implements Callable<Integer> {
     /** The definition as a file. */
     static String text(Definition definition) {
         var lines = new ArrayList<String>();
-        SecretNotes.of(definition).sentences().forEach(note -> lines.add("# " + note.replaceAll("\\R", " ")));
+        DefinitionSecrets.of(definition).sentences().forEach(note -> lines.add("# " + note.replaceAll("\\R", " ")));
         lines.addAll(DefinitionText.commands(definition));
         return HEADING + String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
     }

@@ -82,16 +82,16 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var backup = read();
-        var look = ark.node().look();
-        Plans.requireQuorum(look);
-        requireEmpty(look);
-        var wanted = definition(backup, look);
-        var kits = installations(backup, look);
-        var changes = find(look, wanted);
+        var snapshot = ark.node().snapshot();
+        Plans.requireQuorum(snapshot);
+        requireEmpty(snapshot);
+        var wanted = definition(backup, snapshot);
+        var kits = installations(backup, snapshot);
+        var changes = find(snapshot, wanted);
         var plans = new ChangePlans(ark, file.toString(), again());
         if (plan) {
             tell(backup, kits, wanted);
-            var code = plans.print(look, changes);
+            var code = plans.print(snapshot, changes);
             return kits.isEmpty() ? code : Exit.HAS_CHANGES.code();
         }
         tell(backup, kits, wanted);
@@ -101,12 +101,12 @@ final class ClusterRestoreCommand implements Callable<Integer> {
             return Exit.FAILED.code();
         }
         install(kits, wanted);
-        var now = ark.node().look();
+        var now = ark.node().snapshot();
         return plans.make(now, find(now, wanted), wait);
     }
 
-    private static ChangePlan find(ClusterSnapshot look, Definition wanted) {
-        return ChangePlans.find(look, wanted, Surplus.KEEP, NewParameters.AT_NEXT_RESTORE);
+    private static ChangePlan find(ClusterSnapshot snapshot, Definition wanted) {
+        return ChangePlans.find(snapshot, wanted, Surplus.KEEP, NewParameters.AT_NEXT_RESTORE);
     }
 
     private Backup read() {
@@ -120,8 +120,8 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void requireEmpty(ClusterSnapshot look) {
-        var resources = look.state().resources().keySet();
+    private void requireEmpty(ClusterSnapshot snapshot) {
+        var resources = snapshot.state().resources().keySet();
         if (!resources.isEmpty() && !merge) {
             throw new CommandFailure(
                     Exit.REFUSED,
@@ -136,7 +136,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     // ---- nodes ----------------------------------------------------------------------------------------------------
 
     /** What the backup defines, for the nodes of this cluster. */
-    private Definition definition(Backup backup, ClusterSnapshot look) {
+    private Definition definition(Backup backup, ClusterSnapshot snapshot) {
         var members = new TreeMap<NodeId, NodeRole>();
         backup.nodes()
                 .forEach((node, role) ->
@@ -144,11 +144,11 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         var used = new HashSet<String>();
         backup.kits().forEach(kit -> used.add(kit.name()));
         backup.definition().forEach(line -> kit(line).ifPresent(used::add));
-        var kits = new PaperKits(ark.node(), used);
+        var kits = new InMemoryKits(ark.node(), used);
         var text = String.join("\n", backup.definition());
         var old = DefinitionFile.of(
-                text, "the definition in " + file, new PaperCluster(look, members, kits), kits, grammar);
-        return old.onNodes(node -> place(node, look));
+                text, "the definition in " + file, new InMemoryCluster(snapshot, members, kits), kits, grammar);
+        return old.onNodes(node -> place(node, snapshot));
     }
 
     /** The kit that a line of a definition names. */
@@ -162,20 +162,20 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     }
 
     /** The node of this cluster that takes the place of one in the backup; empty if none does. */
-    private Optional<NodeId> place(NodeId old, ClusterSnapshot look) {
+    private Optional<NodeId> place(NodeId old, ClusterSnapshot snapshot) {
         var name = places.getOrDefault(old.value(), old.value());
         if (name.isEmpty()) {
             return Optional.empty();
         }
         var node = new NodeId(name);
-        if (!look.state().nodes().containsKey(node)) {
+        if (!snapshot.state().nodes().containsKey(node)) {
             throw new CommandFailure(
                     Exit.NOT_FOUND,
                     Message.of(
                             "this cluster has no node {}; it has {}. Nothing was done. Next: name the node that takes"
                                     + " its place, or none: {} --node {}=NODE",
                             node,
-                            Names.of(look.state().nodes().keySet()),
+                            Names.of(snapshot.state().nodes().keySet()),
                             again(),
                             old));
         }
@@ -185,13 +185,13 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     // ---- kits -----------------------------------------------------------------------------------------------------
 
     /** The kits of the backup that not every node has in the same version. */
-    private static List<Installation> installations(Backup backup, ClusterSnapshot look) {
+    private static List<Installation> installations(Backup backup, ClusterSnapshot snapshot) {
         var installations = new ArrayList<Installation>();
         for (var kit : backup.kits()) {
             var missing = new ArrayList<NodeId>();
             var differing = new ArrayList<NodeId>();
-            for (var node : look.state().nodes().values()) {
-                var report = look.state().kits().onNodes().get(node.id());
+            for (var node : snapshot.state().nodes().values()) {
+                var report = snapshot.state().kits().onNodes().get(node.id());
                 var known = report == null ? null : report.report().kits().get(kit.name());
                 if (node.role() == NodeRole.WITNESS) {
                     continue;
@@ -228,7 +228,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
                         (kit + " " + version).strip()));
             }
         });
-        SecretNotes.of(wanted).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
+        DefinitionSecrets.of(wanted).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
     }
 
     /** Every node keeps its copy of a kit that was not distributed in the old cluster. */

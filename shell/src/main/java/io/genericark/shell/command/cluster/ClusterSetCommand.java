@@ -9,8 +9,8 @@ import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.TimingNames;
-import io.genericark.shell.command.syntax.FencingWords;
-import io.genericark.shell.command.syntax.TimingWords;
+import io.genericark.shell.command.syntax.FencingSyntax;
+import io.genericark.shell.command.syntax.TimingSyntax;
 import io.genericark.shell.view.FencingView;
 import io.genericark.shell.view.ReconfigurationView;
 import java.time.Duration;
@@ -47,15 +47,15 @@ final class ClusterSetCommand {
                             paramLabel = "PROFILE|NAME=VALUE",
                             arity = "1..*",
                             completionCandidates = TimingNames.class,
-                            description = TimingWords.KNOWN)
+                            description = TimingSyntax.KNOWN)
                     List<String> words,
             @Mixin WaitOptions wait)
             throws InterruptedException {
         var given = new ArrayList<String>();
         words.forEach(word -> given.addAll(List.of(word.split(",", -1))));
-        var wanted = TimingWords.parse(given, ark.node().look().state().timing());
+        var wanted = TimingSyntax.parse(given, ark.node().snapshot().state().timing());
         return new CommandSubmitter(ark)
-                .service(new SetTiming(wanted), wait, look -> ReconfigurationView.timing(look, wanted));
+                .service(new SetTiming(wanted), wait, snapshot -> ReconfigurationView.timing(snapshot, wanted));
     }
 
     @Command(
@@ -102,12 +102,12 @@ final class ClusterSetCommand {
             throws InterruptedException {
         var settings = kit.equals("off")
                 ? null
-                : FencingWords.parse(
+                : FencingSyntax.parse(
                         KitCheck.find(ark.node().kitsToUse(kit), kit),
                         words == null ? List.of() : words,
                         mode,
                         attempt == null ? null : attempt.toMillis(),
-                        ark.node().look().state());
+                        ark.node().snapshot().state());
         return new CommandSubmitter(ark).service(new SetFencing(settings), wait, FencingView::checked);
     }
 }

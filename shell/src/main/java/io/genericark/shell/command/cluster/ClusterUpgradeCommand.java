@@ -4,7 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.FinishUpgrade;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.Exit;
 import java.util.List;
@@ -38,8 +38,8 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        skipped.forEach(node -> Found.node(look, node));
+        var snapshot = ark.node().snapshot();
+        skipped.forEach(node -> Lookup.node(snapshot, node));
         var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
         if (!yes && !ark.console().confirms(question)) {
             ark.tell("nothing was done");

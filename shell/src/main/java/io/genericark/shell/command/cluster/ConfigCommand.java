@@ -63,20 +63,20 @@ public final class ConfigCommand {
     }
 
     private int advise(Duration since) throws InterruptedException {
-        var look = ark.node().look();
-        if (!look.state().isFormed()) {
+        var snapshot = ark.node().snapshot();
+        if (!snapshot.state().isFormed()) {
             throw new CommandFailure(Exit.FAILED, "nothing is measured before there is a cluster. Next: ark status");
         }
-        var from = Math.max(0, look.nowMillis() - since.toMillis());
+        var from = Math.max(0, snapshot.nowMillis() - since.toMillis());
         var found = EachNode.ask(
-                look.state().nodes().keySet(),
+                snapshot.state().nodes().keySet(),
                 each -> ark.node()
                         .ofNode(new AdminRequest.Measurements(each, from), AdminReply.Measured.class)
                         .delays());
-        var advice = TimingAdviceView.of(look.state(), found.answers());
+        var advice = TimingAdviceView.of(snapshot.state(), found.answers());
         ark.print(
                 () -> new TimingAdviceText(ark.console().page(), ZoneId.systemDefault()).text(advice),
-                () -> Json.document("ark.timing-advice/1", look, "advice", advice),
+                () -> Json.document("ark.timing-advice/1", snapshot, "advice", advice),
                 List::of);
         found.missing()
                 .forEach((node, why) -> ark.tell(Message.of("note: no measurements of {}: {}", node, why.message())));

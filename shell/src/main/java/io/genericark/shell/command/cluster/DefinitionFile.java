@@ -52,8 +52,8 @@ public final class DefinitionFile {
     private static final Set<String> WAITING =
             Set.of("restore", "remove", "kit push", "node standby", "resource set", "cluster set");
 
-    private final PaperCluster cluster;
-    private final PaperKits kits;
+    private final InMemoryCluster cluster;
+    private final InMemoryKits kits;
     private final String name;
     private final StringWriter err = new StringWriter();
 
@@ -65,7 +65,7 @@ public final class DefinitionFile {
         CommandLine on(NodeAccess node, Console console);
     }
 
-    private DefinitionFile(PaperCluster cluster, PaperKits kits, String name, Grammar grammar) {
+    private DefinitionFile(InMemoryCluster cluster, InMemoryKits kits, String name, Grammar grammar) {
         this.cluster = cluster;
         this.kits = kits;
         this.name = name;
@@ -74,9 +74,9 @@ public final class DefinitionFile {
     }
 
     /** Reads a file; every problem is a {@link CommandFailure} that names the line. */
-    static Definition read(Path file, ClusterSnapshot look, PaperKits kits, Grammar grammar) {
+    static Definition read(Path file, ClusterSnapshot snapshot, InMemoryKits kits, Grammar grammar) {
         try {
-            return of(UserFile.read(file), file.toString(), look, kits, grammar);
+            return of(UserFile.read(file), file.toString(), snapshot, kits, grammar);
         } catch (UnknownEncodingException e) {
             throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
         }
@@ -87,12 +87,12 @@ public final class DefinitionFile {
      *
      * @param name what messages call it
      */
-    static Definition of(String text, String name, ClusterSnapshot look, PaperKits kits, Grammar grammar) {
-        return of(text, name, new PaperCluster(look, kits), kits, grammar);
+    static Definition of(String text, String name, ClusterSnapshot snapshot, InMemoryKits kits, Grammar grammar) {
+        return of(text, name, new InMemoryCluster(snapshot, kits), kits, grammar);
     }
 
     /** The same, run on this cluster. */
-    static Definition of(String text, String name, PaperCluster cluster, PaperKits kits, Grammar grammar) {
+    static Definition of(String text, String name, InMemoryCluster cluster, InMemoryKits kits, Grammar grammar) {
         return new DefinitionFile(cluster, kits, name, grammar)
                 .run(new ScriptLines(new BufferedReader(new StringReader(text))));
     }

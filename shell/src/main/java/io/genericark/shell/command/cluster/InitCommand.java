@@ -13,6 +13,8 @@ import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.setup.ArkService;
 import io.genericark.shell.setup.ClusterSettings;
+import io.genericark.shell.setup.ExistingKey;
+import io.genericark.shell.setup.ExistingNode;
 import io.genericark.shell.setup.Interview;
 import io.genericark.shell.setup.Joining;
 import io.genericark.shell.setup.MachineAddresses;
@@ -22,8 +24,6 @@ import io.genericark.shell.setup.NodePlan.Origin;
 import io.genericark.shell.setup.OtherNodes;
 import io.genericark.shell.setup.OwnEntry;
 import io.genericark.shell.setup.Place;
-import io.genericark.shell.setup.PresentKey;
-import io.genericark.shell.setup.PresentNode;
 import io.genericark.shell.setup.Readiness;
 import io.genericark.shell.setup.TerminalQuestions;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public final class InitCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var place = directory == null ? Place.MACHINE : Place.below(directory);
         place.requireWritable();
-        var present = isForced ? Optional.<PresentNode>empty() : PresentNode.read(place);
+        var present = isForced ? Optional.<ExistingNode>empty() : ExistingNode.read(place);
         if (present.isPresent() && join.isEmpty() && !given.hasNodes() && !given.hasSettings()) {
             var plan = usable(() -> present.get().plan(place));
             write(plan);
@@ -135,7 +135,7 @@ public final class InitCommand implements Callable<Integer> {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "none of these nodes has an address of this machine, which" + " has " + here.text()
                                 + ". Next: run the command on one of them, or correct the addresses"));
-        var key = PresentKey.read(place.keyFile());
+        var key = ExistingKey.read(place.keyFile());
         return new NodePlan(place, cluster, self, key.isPresent() ? key.get() : KeyFileText.random(), Origin.GIVEN);
     }
 
@@ -181,11 +181,11 @@ public final class InitCommand implements Callable<Integer> {
                 : joining.known(place, Optional.ofNullable(name), here);
     }
 
-    private static void refuseToReplace(Optional<PresentNode> present, NodePlan plan) {
+    private static void refuseToReplace(Optional<ExistingNode> present, NodePlan plan) {
         var differences = new ArrayList<String>();
         present.ifPresent(node -> differences.addAll(node.differences(plan)));
-        var keyFile = present.map(PresentNode::keyFile).orElse(plan.place().keyFile());
-        usable(() -> PresentKey.read(keyFile))
+        var keyFile = present.map(ExistingNode::keyFile).orElse(plan.place().keyFile());
+        usable(() -> ExistingKey.read(keyFile))
                 .filter(key -> !key.keys().equals(plan.key().keys()))
                 .ifPresent(other -> differences.add(keyFile + " holds another key"));
         if (!differences.isEmpty()) {

@@ -59,7 +59,7 @@ public final class StoreCommand {
                     String address,
             @Mixin WaitOptions wait)
             throws InterruptedException {
-        if (present() == null && ark.node().look().state().reconfiguration().store() == null) {
+        if (present() == null && ark.node().snapshot().state().reconfiguration().store() == null) {
             throw new CommandFailure(Exit.REFUSED, "this cluster has no store. Next: ark store add");
         }
         return choose(address, wait);
@@ -83,7 +83,7 @@ public final class StoreCommand {
     }
 
     private @Nullable ClusterStore present() {
-        return ark.node().look().state().store();
+        return ark.node().snapshot().state().store();
     }
 
     private int choose(@Nullable String address, WaitOptions wait) throws InterruptedException {

@@ -146,10 +146,10 @@ public final class Ark {
     }
 
     /** The warning above every table of a node without quorum. */
-    public String banner(ClusterSnapshot look) {
-        return look.hasQuorum()
+    public String banner(ClusterSnapshot snapshot) {
+        return snapshot.hasQuorum()
                 ? ""
-                : console.page().painted(Tone.BAD, say(QuorumView.of(look).warning()), 0);
+                : console.page().painted(Tone.BAD, say(QuorumView.of(snapshot).warning()), 0);
     }
 
     /** In the user's language. */

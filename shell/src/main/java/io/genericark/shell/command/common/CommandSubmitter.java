@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** Submits commands to the cluster and waits for their results. */
 public final class CommandSubmitter {
     public static final long SUBMIT_MILLIS = 15_000;
-    private static final long LOOK_EVERY_MILLIS = 200;
+    private static final long CHECK_EVERY_MILLIS = 200;
 
     /** The answer of the cluster: the log index and its events, or why nothing had to change. */
     private record Answer(long index, List<ClusterEvent> events, Optional<Message> unchanged) {}
@@ -42,9 +42,9 @@ public final class CommandSubmitter {
     public int applied(Command command) throws InterruptedException {
         var answer = submit(command);
         var end = ark.console().time().nowMillis() + SUBMIT_MILLIS;
-        while (ark.node().look().state().index() < answer.index()
+        while (ark.node().snapshot().state().index() < answer.index()
                 && ark.console().time().nowMillis() < end) {
-            ark.console().time().pause(LOOK_EVERY_MILLIS);
+            ark.console().time().pause(CHECK_EVERY_MILLIS);
         }
         return finish("accepted", answer, sentence(answer));
     }
@@ -62,7 +62,10 @@ public final class CommandSubmitter {
 
     /** The same for a kit of the node. */
     public void quietly(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
-        await(answer(ark.node().push(push).outcome()).index(), options, look -> Progress.pushed(look, push.name()));
+        await(
+                answer(ark.node().push(push).outcome()).index(),
+                options,
+                snapshot -> Progress.pushed(snapshot, push.name()));
     }
 
     /** The same for a kit that the node does not have yet. */
@@ -70,7 +73,7 @@ public final class CommandSubmitter {
         await(
                 answer(ark.node().install(install).outcome()).index(),
                 options,
-                look -> Progress.pushed(look, install.name()));
+                snapshot -> Progress.pushed(snapshot, install.name()));
     }
 
     /** Returns when the result of earlier commands is there. */
@@ -92,7 +95,8 @@ public final class CommandSubmitter {
 
     /** Pushes a kit of the node; waits until all nodes have written it if the options say so. */
     public int push(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
-        return service(answer(ark.node().push(push).outcome()), options, look -> Progress.pushed(look, push.name()));
+        return service(
+                answer(ark.node().push(push).outcome()), options, snapshot -> Progress.pushed(snapshot, push.name()));
     }
 
     private int service(Answer answer, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
@@ -133,10 +137,10 @@ public final class CommandSubmitter {
         var line = new ProgressLine(ark.console());
         var began = ark.console().time().nowMillis();
         while (true) {
-            var look = ark.node().look();
-            var progress = look.state().index() < index
+            var snapshot = ark.node().snapshot();
+            var progress = snapshot.state().index() < index
                     ? new Progress.Going("accepted; this node has not applied it yet")
-                    : towards.apply(look);
+                    : towards.apply(snapshot);
             var waited = ark.console().time().nowMillis() - began;
             switch (progress) {
                 case Progress.Done(Message text) -> {
@@ -147,7 +151,7 @@ public final class CommandSubmitter {
                     line.end();
                     throw new CommandFailure(Exit.FAILED, text);
                 }
-                case Progress.Going(Message text) -> line.show(hedged(look, text), waited);
+                case Progress.Going(Message text) -> line.show(hedged(snapshot, text), waited);
             }
             if (waited >= options.timeout().toMillis()) {
                 line.end();
@@ -156,14 +160,14 @@ public final class CommandSubmitter {
                         Message.of(
                                 "not done after {}: {}. The cluster continues. Next: ark status, ark events -f",
                                 DurationText.text(waited),
-                                hedged(look, progress.message())));
+                                hedged(snapshot, progress.message())));
             }
-            ark.console().time().pause(LOOK_EVERY_MILLIS);
+            ark.console().time().pause(CHECK_EVERY_MILLIS);
         }
     }
 
-    private static Message hedged(ClusterSnapshot look, Message text) {
-        return look.hasQuorum() ? text : Message.of("NO QUORUM; last known: {}", text);
+    private static Message hedged(ClusterSnapshot snapshot, Message text) {
+        return snapshot.hasQuorum() ? text : Message.of("NO QUORUM; last known: {}", text);
     }
 
     private static Message sentence(Answer answer) {

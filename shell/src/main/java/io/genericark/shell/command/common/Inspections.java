@@ -18,16 +18,16 @@ public final class Inspections {
     private Inspections() {}
 
     /** Runs an inspection of a resource on the node that answers; {@code cannot} is what a kit without this ability cannot do. */
-    public static Inspected ask(Ark ark, ClusterSnapshot look, Tag tag, Inspection inspection, String cannot) {
-        var name = Found.resource(look, tag).kit();
+    public static Inspected ask(Ark ark, ClusterSnapshot snapshot, Tag tag, Inspection inspection, String cannot) {
+        var name = Lookup.resource(snapshot, tag).kit();
         var kit = KitCheck.find(ark.node().kitsToUse(name), name);
         KitCheck.requireAbility(kit, inspection.name(), tag, cannot);
         return ark.node().inspect(new Inspect(tag, inspection));
     }
 
     /** What the kit of a resource observes from the node that answers, as the text of a file. */
-    public static String snapshot(Ark ark, ClusterSnapshot look, Tag tag) {
-        var seen = ask(ark, look, tag, Inspection.SNAPSHOT, "take a snapshot");
+    public static String snapshot(Ark ark, ClusterSnapshot snapshot, Tag tag) {
+        var seen = ask(ark, snapshot, tag, Inspection.SNAPSHOT, "take a snapshot");
         if (!seen.outcome().equals("OK")) {
             throw new CommandFailure(
                     Exit.FAILED,

@@ -28,12 +28,12 @@ public final class Json {
     }
 
     /** A part of a snapshot, with the node that answered and whether it has quorum. */
-    public static String document(String format, ClusterSnapshot look, String name, Object part) {
+    public static String document(String format, ClusterSnapshot snapshot, String name, Object part) {
         ObjectNode document = MAPPER.createObjectNode()
                 .put("format", format)
-                .put("cluster", look.state().cluster())
-                .put("node", look.report().node().value())
-                .put("quorum", look.report().quorum().name().toLowerCase(Locale.ROOT));
+                .put("cluster", snapshot.state().cluster())
+                .put("node", snapshot.report().node().value())
+                .put("quorum", snapshot.report().quorum().name().toLowerCase(Locale.ROOT));
         document.set(name, MAPPER.valueToTree(part));
         return MAPPER.writeValueAsString(document);
     }

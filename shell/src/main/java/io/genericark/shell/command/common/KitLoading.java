@@ -26,15 +26,15 @@ public final class KitLoading {
      */
     public void await(String kit, Collection<NodeId> nodes) throws InterruptedException {
         try {
-            new CommandSubmitter(ark).await(wait, look -> progress(look, kit, nodes));
+            new CommandSubmitter(ark).await(wait, snapshot -> progress(snapshot, kit, nodes));
         } catch (CommandFailure e) {
             ark.tell(Message.of("warning: {}", e.getMessage()));
         }
     }
 
-    private static Progress progress(ClusterSnapshot look, String kit, Collection<NodeId> nodes) {
-        for (var node : look.state().nodes().values()) {
-            var report = look.state().kits().reported(node.id(), node.incarnation());
+    private static Progress progress(ClusterSnapshot snapshot, String kit, Collection<NodeId> nodes) {
+        for (var node : snapshot.state().nodes().values()) {
+            var report = snapshot.state().kits().reported(node.id(), node.incarnation());
             var isConcerned = (nodes.isEmpty() || nodes.contains(node.id()))
                     && node.role() == NodeRole.VOTER
                     && node.presence() == MembershipState.JOINED;

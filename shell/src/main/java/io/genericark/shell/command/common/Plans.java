@@ -4,9 +4,9 @@ import io.genericark.core.Message;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Rejection;
 import io.genericark.core.state.ClusterState;
-import io.genericark.shell.rehearsal.Rehearsal;
-import io.genericark.shell.rehearsal.Step;
-import io.genericark.shell.rehearsal.SwitchoverPlan;
+import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.Step;
+import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -26,78 +26,78 @@ public final class Plans {
     }
 
     /** The steps that a command leads to; none if nothing has to change. */
-    static List<Step> steps(ClusterSnapshot look, Command command) {
-        return steps(look, List.of(command));
+    static List<Step> steps(ClusterSnapshot snapshot, Command command) {
+        return steps(snapshot, List.of(command));
     }
 
     /** The same for commands that belong together. */
-    public static List<Step> steps(ClusterSnapshot look, List<Command> commands) {
-        requireQuorum(look);
-        var rehearsal = new Rehearsal(look.state(), look.nowMillis());
+    public static List<Step> steps(ClusterSnapshot snapshot, List<Command> commands) {
+        requireQuorum(snapshot);
+        var dryRun = new DryRun(snapshot.state(), snapshot.nowMillis());
         var changes = 0;
         for (var command : commands) {
-            var refusal = rehearsal.submit(command).refusal();
+            var refusal = dryRun.submit(command).refusal();
             if (refusal == null) {
-                requireHeard(look, command);
+                requireHeard(snapshot, command);
                 changes++;
             } else if (refusal.kind() != Rejection.Kind.STALE) {
                 throw new CommandFailure(
                         refusal.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED, refusal.message());
             }
         }
-        return changes == 0 ? List.of() : rehearsal.carryOut().steps();
+        return changes == 0 ? List.of() : dryRun.carryOut().steps();
     }
 
     /** Fails if the cluster would refuse any of these commands, so that none of them is submitted. */
-    public static void requirePossible(ClusterSnapshot look, List<? extends Command> commands) {
-        steps(look, List.copyOf(commands));
+    public static void requirePossible(ClusterSnapshot snapshot, List<? extends Command> commands) {
+        steps(snapshot, List.copyOf(commands));
     }
 
     /** Without quorum the cluster decides nothing, and this node does not know its present state. */
-    public static void requireQuorum(ClusterSnapshot look) {
-        if (!look.hasQuorum()) {
+    public static void requireQuorum(ClusterSnapshot snapshot) {
+        if (!snapshot.hasQuorum()) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(
                             "{} Nothing was done. Next: ark quorum status",
-                            QuorumView.of(look).warning()));
+                            QuorumView.of(snapshot).warning()));
         }
     }
 
     /** A node that has just died counts as lost only when a majority has noticed it. */
-    public static void requireHeard(ClusterSnapshot look, Command command) {
+    public static void requireHeard(ClusterSnapshot snapshot, Command command) {
         if (command instanceof Command.Switchover move
-                && look.peer(move.to()).filter(p -> p.pathsUp() == 0).isPresent()) {
+                && snapshot.peer(move.to()).filter(p -> p.pathsUp() == 0).isPresent()) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(
                             "{} does not answer {} and may be down; nothing was done. Next: ark why {}; if it runs,"
                                     + " repeat the command with --yes",
                             move.to(),
-                            look.report().node(),
+                            snapshot.report().node(),
                             move.to()));
         }
     }
 
     /** The state when these commands are applied and nothing else has happened. */
-    public static ClusterState after(ClusterSnapshot look, List<Command> commands) {
-        var rehearsal = new Rehearsal(look.state(), look.nowMillis());
-        commands.forEach(rehearsal::submit);
-        return rehearsal.state();
+    public static ClusterState after(ClusterSnapshot snapshot, List<Command> commands) {
+        var dryRun = new DryRun(snapshot.state(), snapshot.nowMillis());
+        commands.forEach(dryRun::submit);
+        return dryRun.state();
     }
 
-    public static SwitchoverPlan of(ClusterSnapshot look, Command.Switchover command) {
-        return SwitchoverPlan.of(look.state(), command, steps(look, command));
+    public static SwitchoverPlan of(ClusterSnapshot snapshot, Command.Switchover command) {
+        return SwitchoverPlan.of(snapshot.state(), command, steps(snapshot, command));
     }
 
     /** Prints the plan as the command's result. */
-    public int print(ClusterSnapshot look, Command.Switchover command) {
-        var plan = of(look, command);
+    public int print(ClusterSnapshot snapshot, Command.Switchover command) {
+        var plan = of(snapshot, command);
         var isEmpty = plan.steps().isEmpty();
         ark.print(
-                () -> ark.banner(look)
+                () -> ark.banner(snapshot)
                         + (isEmpty
-                                ? unchanged(look, command)
+                                ? unchanged(snapshot, command)
                                 : PlanText.of(plan.steps(), ark.console().page())),
                 () -> Json.document("ark.plan/1", plan),
                 () -> isEmpty ? List.of() : List.of(plan.id()));
@@ -108,13 +108,13 @@ public final class Plans {
     }
 
     /** If the command takes something out of service, shows the plan and asks; an exit code if the answer is no. */
-    public Optional<Exit> confirm(ClusterSnapshot look, Command command) {
-        return confirm(look, List.of(command));
+    public Optional<Exit> confirm(ClusterSnapshot snapshot, Command command) {
+        return confirm(snapshot, List.of(command));
     }
 
     /** The same for commands that belong together. */
-    public Optional<Exit> confirm(ClusterSnapshot look, List<Command> commands) {
-        var steps = steps(look, commands);
+    public Optional<Exit> confirm(ClusterSnapshot snapshot, List<Command> commands) {
+        var steps = steps(snapshot, commands);
         if (steps.stream().noneMatch(s -> s.kind() == Step.Kind.REMOVE)) {
             return Optional.empty();
         }
@@ -123,13 +123,13 @@ public final class Plans {
     }
 
     /** Asks before a command that only an operator can vouch for, unless it changes nothing; an exit code if the answer is no. */
-    Optional<Exit> confirm(ClusterSnapshot look, Command command, String question) {
-        return ark.console().canAsk() && steps(look, command).isEmpty() ? Optional.empty() : ask(question);
+    Optional<Exit> confirm(ClusterSnapshot snapshot, Command command, String question) {
+        return ark.console().canAsk() && steps(snapshot, command).isEmpty() ? Optional.empty() : ask(question);
     }
 
     /** Submits such a command after the question; returns the exit code. */
-    public int vouched(ClusterSnapshot look, Command command, boolean yes, String question) {
-        var refused = yes ? Optional.<Exit>empty() : confirm(look, command, question);
+    public int vouched(ClusterSnapshot snapshot, Command command, boolean yes, String question) {
+        var refused = yes ? Optional.<Exit>empty() : confirm(snapshot, command, question);
         return refused.isPresent() ? refused.get().code() : new CommandSubmitter(ark).now(command);
     }
 
@@ -142,9 +142,11 @@ public final class Plans {
         return Optional.of(Exit.FAILED);
     }
 
-    private static String unchanged(ClusterSnapshot look, Command command) {
+    private static String unchanged(ClusterSnapshot snapshot, Command command) {
         var refusal = Objects.requireNonNullElse(
-                new Rehearsal(look.state(), look.nowMillis()).submit(command).refusal(),
+                new DryRun(snapshot.state(), snapshot.nowMillis())
+                        .submit(command)
+                        .refusal(),
                 new Rejection(Rejection.Kind.STALE, Message.of("nothing has to change")));
         return "nothing to do: " + refusal.text() + "\n";
     }

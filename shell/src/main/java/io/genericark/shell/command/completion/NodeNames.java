@@ -17,7 +17,7 @@ public final class NodeNames implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
         try {
-            return ark.node().look().state().nodes().keySet().stream()
+            return ark.node().snapshot().state().nodes().keySet().stream()
                     .map(NodeId::value)
                     .iterator();
         } catch (CommandFailure unreachable) {

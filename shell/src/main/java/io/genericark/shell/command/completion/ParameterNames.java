@@ -35,7 +35,7 @@ public final class ParameterNames implements Iterable<String> {
         return after("--kit")
                 .or(() -> after("set")
                         .flatMap(tag -> Optional.ofNullable(
-                                ark.node().look().state().resources().get(new Tag(tag))))
+                                ark.node().snapshot().state().resources().get(new Tag(tag))))
                         .map(Resource::kit))
                 .or(() -> after("test"));
     }

@@ -17,7 +17,7 @@ public final class TagNames implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
         try {
-            return ark.node().look().state().resources().keySet().stream()
+            return ark.node().snapshot().state().resources().keySet().stream()
                     .map(Tag::value)
                     .iterator();
         } catch (CommandFailure unreachable) {

@@ -8,8 +8,8 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.logging.LogLine;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.AuditText;
@@ -77,12 +77,12 @@ public final class AuditCommand implements Callable<Integer> {
         if (count < 1 || count > MOST) {
             throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
         }
-        var look = ark.node().look();
-        var from = since == null ? 0 : Math.max(0, look.nowMillis() - since.toMillis());
-        var nodes = new TreeSet<>(look.state().nodes().keySet());
-        nodes.add(look.report().node());
+        var snapshot = ark.node().snapshot();
+        var from = since == null ? 0 : Math.max(0, snapshot.nowMillis() - since.toMillis());
+        var nodes = new TreeSet<>(snapshot.state().nodes().keySet());
+        nodes.add(snapshot.report().node());
         if (node != null) {
-            nodes.retainAll(List.of(Found.node(look, node).id()));
+            nodes.retainAll(List.of(Lookup.node(snapshot, node).id()));
         }
         var found = EachNode.ask(
                 nodes,
@@ -106,7 +106,7 @@ public final class AuditCommand implements Callable<Integer> {
                         .toList());
         ark.print(
                 () -> new AuditText(ark.console().page(), ZoneId.systemDefault()).list(audit),
-                () -> Json.document("ark.audit/1", look, "audit", audit),
+                () -> Json.document("ark.audit/1", snapshot, "audit", audit),
                 List::of);
         audit.missing()
                 .forEach(each -> ark.tell(

@@ -4,8 +4,8 @@ import io.genericark.core.ClusterEvent;
 import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.EventText;
 import io.genericark.shell.session.Exit;
@@ -48,24 +48,24 @@ public final class EventsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var wanted = wanted(look);
-        var kept = look.state().events().stream().filter(wanted).toList();
+        var snapshot = ark.node().snapshot();
+        var wanted = wanted(snapshot);
+        var kept = snapshot.state().events().stream().filter(wanted).toList();
         if (follow) {
-            follow(look, wanted);
+            follow(snapshot, wanted);
             return Exit.OK.code();
         }
         var text = text();
         ark.print(
-                () -> ark.banner(look) + kept.stream().map(text::line).collect(Collectors.joining()),
-                () -> Json.document("ark.events/1", look, "events", kept),
+                () -> ark.banner(snapshot) + kept.stream().map(text::line).collect(Collectors.joining()),
+                () -> Json.document("ark.events/1", snapshot, "events", kept),
                 List::of);
         return Exit.OK.code();
     }
 
-    private void follow(ClusterSnapshot look, Predicate<ClusterEvent> wanted) {
-        if (!look.hasQuorum()) {
-            ark.tell(ark.banner(look).stripTrailing());
+    private void follow(ClusterSnapshot snapshot, Predicate<ClusterEvent> wanted) {
+        if (!snapshot.hasQuorum()) {
+            ark.tell(ark.banner(snapshot).stripTrailing());
         }
         var text = text();
         ark.node().watch(0, reply -> {
@@ -81,14 +81,14 @@ public final class EventsCommand implements Callable<Integer> {
         return new EventText(ark.console().page(), ZoneId.systemDefault());
     }
 
-    private Predicate<ClusterEvent> wanted(ClusterSnapshot look) {
-        var from = since == null ? Long.MIN_VALUE : look.nowMillis() - since.toMillis();
+    private Predicate<ClusterEvent> wanted(ClusterSnapshot snapshot) {
+        var from = since == null ? Long.MIN_VALUE : snapshot.nowMillis() - since.toMillis();
         Predicate<ClusterEvent> young = e -> e.atMillis() >= from;
         if (tag == null) {
             return young;
         }
-        Found.resource(look, tag);
-        Set<String> members = Hierarchies.of(look.state(), tag).members().stream()
+        Lookup.resource(snapshot, tag);
+        Set<String> members = Hierarchies.of(snapshot.state(), tag).members().stream()
                 .map(Tag::value)
                 .collect(Collectors.toSet());
         return young.and(e -> members.contains(e.subject()));

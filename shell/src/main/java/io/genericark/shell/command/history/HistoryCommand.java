@@ -6,8 +6,8 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.HistoryText;
@@ -104,28 +104,28 @@ public final class HistoryCommand implements Callable<Integer> {
         if (count < 1 || count > MOST) {
             throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
         }
-        var look = ark.node().look();
-        var from = since == null ? 0 : look.nowMillis() - since.toMillis();
+        var snapshot = ark.node().snapshot();
+        var from = since == null ? 0 : snapshot.nowMillis() - since.toMillis();
         var found = ark.node()
                 .history(new AdminRequest.Operations(
                         Objects.toString(tag, ""), Objects.toString(node, ""), Math.max(0, from), count));
         if (found.operations().isEmpty()) {
             // what was deleted is found by its operations; a name that never was is a mistake
             if (tag != null) {
-                Found.resource(look, tag);
+                Lookup.resource(snapshot, tag);
             }
             if (node != null) {
-                Found.node(look, node);
+                Lookup.node(snapshot, node);
             }
         }
         var history = new HistoryView(
                 found.operations().stream()
-                        .map(operation -> OperationRow.of(operation, look.nowMillis()))
+                        .map(operation -> OperationRow.of(operation, snapshot.nowMillis()))
                         .toList(),
                 found.gaps());
         ark.print(
-                () -> ark.banner(look) + text().list(history),
-                () -> Json.document("ark.history/1", look, "history", history),
+                () -> ark.banner(snapshot) + text().list(history),
+                () -> Json.document("ark.history/1", snapshot, "history", history),
                 () -> history.operations().stream().map(OperationRow::id).toList());
     }
 

@@ -4,8 +4,8 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.LogText;
@@ -86,12 +86,12 @@ public final class LogsCommand implements Callable<Integer> {
         if (most < 1 || most > MOST) {
             throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, most));
         }
-        var look = ark.node().look();
-        var from = since == null ? 0 : Math.max(0, look.nowMillis() - since.toMillis());
+        var snapshot = ark.node().snapshot();
+        var from = since == null ? 0 : Math.max(0, snapshot.nowMillis() - since.toMillis());
         var reader = new NodeLogReader(ark.node(), from, level, Objects.toString(tag, ""));
-        var found = EachNode.ask(nodes(look), each -> reader.latest(each, most));
+        var found = EachNode.ask(nodes(snapshot), each -> reader.latest(each, most));
         var lines = LoggedLine.merged(found.answers(), NodeLogReader.Part::lines);
-        var text = text(look);
+        var text = text(snapshot);
         lines.subList(Math.max(0, lines.size() - most), lines.size()).forEach(line -> print(line, text));
         if (node != null && found.missing().containsKey(node)) {
             throw Objects.requireNonNull(found.missing().get(node));
@@ -109,17 +109,17 @@ public final class LogsCommand implements Callable<Integer> {
     }
 
     /** The nodes of the cluster; this one also while it is in none. */
-    private SortedSet<NodeId> nodes(ClusterSnapshot look) {
+    private SortedSet<NodeId> nodes(ClusterSnapshot snapshot) {
         if (node != null) {
-            return new TreeSet<>(List.of(Found.node(look, node).id()));
+            return new TreeSet<>(List.of(Lookup.node(snapshot, node).id()));
         }
-        var all = new TreeSet<>(look.state().nodes().keySet());
-        all.add(look.report().node());
+        var all = new TreeSet<>(snapshot.state().nodes().keySet());
+        all.add(snapshot.report().node());
         return all;
     }
 
-    private LogText text(ClusterSnapshot look) {
-        var width = nodes(look).stream()
+    private LogText text(ClusterSnapshot snapshot) {
+        var width = nodes(snapshot).stream()
                 .mapToInt(each -> each.value().length())
                 .max()
                 .orElse(1);
@@ -135,15 +135,15 @@ public final class LogsCommand implements Callable<Integer> {
         var last = new HashMap<NodeId, Long>();
         var silent = new TreeSet<>(first.missing().keySet());
         remember(last, first.answers());
-        var look = ark.node().look();
+        var snapshot = ark.node().snapshot();
         while (!ark.console().out().checkError()) {
             ark.console().time().pause(ASK_EVERY_MILLIS);
             var next = EachNode.ask(
-                    nodes(look),
+                    nodes(snapshot),
                     each -> last.containsKey(each)
                             ? reader.after(each, last.getOrDefault(each, 0L), MOST)
                             : reader.latest(each, SHOWN));
-            var text = text(look);
+            var text = text(snapshot);
             LoggedLine.merged(next.answers(), NodeLogReader.Part::lines).forEach(line -> print(line, text));
             remember(last, next.answers());
             next.missing().forEach((each, why) -> {
@@ -152,7 +152,7 @@ public final class LogsCommand implements Callable<Integer> {
                 }
             });
             silent.removeAll(next.answers().keySet());
-            look = newest(look);
+            snapshot = newest(snapshot);
         }
     }
 
@@ -161,11 +161,11 @@ public final class LogsCommand implements Callable<Integer> {
     }
 
     /** Nodes may join meanwhile. */
-    private ClusterSnapshot newest(ClusterSnapshot look) {
+    private ClusterSnapshot newest(ClusterSnapshot snapshot) {
         try {
-            return ark.node().look();
+            return ark.node().snapshot();
         } catch (CommandFailure restarting) {
-            return look;
+            return snapshot;
         }
     }
 }

@@ -46,12 +46,13 @@ public final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var zone = ZoneId.systemDefault();
-        var look = ark.node().look();
-        var asked = month(YearMonth.from(Instant.ofEpochMilli(look.nowMillis()).atZone(zone)));
+        var snapshot = ark.node().snapshot();
+        var asked =
+                month(YearMonth.from(Instant.ofEpochMilli(snapshot.nowMillis()).atZone(zone)));
         var history = ark.node()
                 .history(new AdminRequest.Operations(
                         "", "", Math.max(0, MonthReport.begin(asked, zone)), HistoryCommand.MOST));
-        var nodes = look.state().nodes().values().stream()
+        var nodes = snapshot.state().nodes().values().stream()
                 .filter(node -> node.role() != NodeRole.WITNESS)
                 .map(ClusterNode::id)
                 .toList();
@@ -60,11 +61,11 @@ public final class ReportCommand implements Callable<Integer> {
                 node -> ark.node()
                         .ofNode(new AdminRequest.Rehearsals(node), AdminReply.Rehearsed.class)
                         .days());
-        var caveats = caveats(look, history, MonthReport.begin(asked.plusMonths(1), zone));
+        var caveats = caveats(snapshot, history, MonthReport.begin(asked.plusMonths(1), zone));
         days.missing()
                 .forEach((node, why) ->
                         caveats.add(Message.of("The rehearsals of {} are missing: {}", node, why.message())));
-        var report = MonthReport.of(look, asked, zone, history.operations(), days.answers(), caveats);
+        var report = MonthReport.of(snapshot, asked, zone, history.operations(), days.answers(), caveats);
         var text = new ReportText(report, ark.console().page(), zone);
         ark.print(
                 html ? text::html : text::text,
@@ -73,10 +74,10 @@ public final class ReportCommand implements Callable<Integer> {
         return Exit.OK.code();
     }
 
-    private static List<Message> caveats(ClusterSnapshot look, AdminReply.History history, long endMillis) {
+    private static List<Message> caveats(ClusterSnapshot snapshot, AdminReply.History history, long endMillis) {
         var caveats = new ArrayList<Message>();
-        if (!look.hasQuorum()) {
-            caveats.add(QuorumView.of(look).warning());
+        if (!snapshot.hasQuorum()) {
+            caveats.add(QuorumView.of(snapshot).warning());
         }
         if (history.operations().size() >= HistoryCommand.MOST) {
             caveats.add(Message.of(
@@ -87,7 +88,7 @@ public final class ReportCommand implements Callable<Integer> {
                 .map(HistoryGap::why)
                 .distinct()
                 .forEach(why -> caveats.add(Message.of(
-                        "Operations may be missing on {}: {}", look.report().node(), why)));
+                        "Operations may be missing on {}: {}", snapshot.report().node(), why)));
         return caveats;
     }
 

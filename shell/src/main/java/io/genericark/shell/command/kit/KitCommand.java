@@ -66,13 +66,13 @@ public final class KitCommand {
     }
 
     private int listNodes() {
-        var look = ark.node().look();
-        var rows = KitRow.all(look);
+        var snapshot = ark.node().snapshot();
+        var rows = KitRow.all(snapshot);
         ark.print(
-                () -> ark.banner(look)
+                () -> ark.banner(snapshot)
                         + KitText.nodes(
-                                rows, KitProblems.of(look), ark.console().page()),
-                () -> Json.document("ark.kits-on-nodes/1", look, "kits", rows),
+                                rows, KitProblems.of(snapshot), ark.console().page()),
+                () -> Json.document("ark.kits-on-nodes/1", snapshot, "kits", rows),
                 () -> rows.stream().map(KitRow::kit).toList());
         return Exit.OK.code();
     }
@@ -80,8 +80,8 @@ public final class KitCommand {
     @Command(name = "show", description = "Shows a kit: parameters, timeouts, abilities, and the version on each node.")
     int show(@Parameters(paramLabel = "KIT", completionCandidates = KitNames.class) String name) {
         var kit = KitCheck.find(ark.node().kitsFor(name), name);
-        var look = ark.node().look();
-        var row = KitRow.of(look, KitCompatibility.bare(name));
+        var snapshot = ark.node().snapshot();
+        var row = KitRow.of(snapshot, KitCompatibility.bare(name));
         ark.print(
                 () -> KitText.one(kit) + KitCheck.list(kit) + "\n\n"
                         + KitText.nodes(List.of(row), List.of(), ark.console().page()),

@@ -2,9 +2,9 @@ package io.genericark.shell.command.kit;
 
 import io.genericark.authoring.Scratch;
 import io.genericark.authoring.conformance.Conformance;
+import io.genericark.authoring.conformance.ContractTest;
+import io.genericark.authoring.conformance.ContractTests;
 import io.genericark.authoring.conformance.JUnitXml;
-import io.genericark.authoring.conformance.Promise;
-import io.genericark.authoring.conformance.Promises;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
@@ -47,7 +47,7 @@ final class KitTestCommand implements Callable<Integer> {
         private static final long serialVersionUID = 1;
 
         PromiseNames() {
-            super(Promises.names());
+            super(ContractTests.names());
         }
     }
 
@@ -140,23 +140,24 @@ final class KitTestCommand implements Callable<Integer> {
                 : Exit.OK.code();
     }
 
-    private List<Promise> chosen() {
-        var unknown =
-                only.stream().filter(name -> !Promises.names().contains(name)).toList();
+    private List<ContractTest> chosen() {
+        var unknown = only.stream()
+                .filter(name -> !ContractTests.names().contains(name))
+                .toList();
         if (!unknown.isEmpty()) {
             throw new CommandFailure(
                     Exit.USAGE,
                     Message.of(
                             "there is no promise {}; the promises are {}",
                             String.join(", ", unknown),
-                            String.join(" ", Promises.names())));
+                            String.join(" ", ContractTests.names())));
         }
-        return Promises.all().stream()
-                .filter(promise -> only.isEmpty() || only.contains(promise.name()))
+        return ContractTests.all().stream()
+                .filter(test -> only.isEmpty() || only.contains(test.name()))
                 .toList();
     }
 
-    private List<Result> results(LocalKits.Place place, List<Promise> promises) throws InterruptedException {
+    private List<Result> results(LocalKits.Place place, List<ContractTest> promises) throws InterruptedException {
         var subject = new Subject(
                 place.kit(),
                 id,

@@ -9,7 +9,7 @@ import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.ProgressLine;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.session.CommandFailure;
@@ -27,7 +27,7 @@ import java.util.function.Function;
  * repeated command does no harm.
  */
 final class MaintenanceTurn {
-    private static final long LOOK_EVERY_MILLIS = 500;
+    private static final long CHECK_EVERY_MILLIS = 500;
 
     private final Ark ark;
     private final CommandSubmitter submitter;
@@ -51,7 +51,7 @@ final class MaintenanceTurn {
     /** Begins the maintenance when the others keep quorum without the node. Of two that begin together, the log decides which is first. */
     int begin() throws InterruptedException {
         while (true) {
-            var before = Found.node(await(this::missing), node).mode();
+            var before = Lookup.node(await(this::missing), node).mode();
             if (before == NodeMode.STANDBY) {
                 return submitter.unchanged(
                         node + " is in standby and has no services to keep. Next, there: systemctl stop ark");
@@ -68,11 +68,11 @@ final class MaintenanceTurn {
         }
     }
 
-    private Progress isFirst(ClusterSnapshot look) {
-        if (Found.node(look, node).mode() != NodeMode.MAINTENANCE) {
+    private Progress isFirst(ClusterSnapshot snapshot) {
+        if (Lookup.node(snapshot, node).mode() != NodeMode.MAINTENANCE) {
             return new Progress.Going(Message.of("{} is not in maintenance yet", node));
         }
-        var missing = missing(look);
+        var missing = missing(snapshot);
         overtaken = missing.isPresent();
         return missing.isPresent()
                 ? new Progress.Failed(missing.get().why())
@@ -83,7 +83,7 @@ final class MaintenanceTurn {
     }
 
     private void withdraw(NodeMode before) {
-        var now = Found.node(ark.node().look(), node).mode();
+        var now = Lookup.node(ark.node().snapshot(), node).mode();
         if (now != before) {
             submitter.quietly(new SetMode(node, before));
         }
@@ -95,11 +95,11 @@ final class MaintenanceTurn {
         return submitter.applied(new SetMode(node, NodeMode.ONLINE));
     }
 
-    private Optional<Obstacle> missing(ClusterSnapshot look) {
-        if (!look.hasQuorum()) {
-            return withoutQuorum(look);
+    private Optional<Obstacle> missing(ClusterSnapshot snapshot) {
+        if (!snapshot.hasQuorum()) {
+            return withoutQuorum(snapshot);
         }
-        return switch (new DisruptionBudget(look.state(), look.report()).of(node)) {
+        return switch (new DisruptionBudget(snapshot.state(), snapshot.report()).of(node)) {
             case DisruptionBudget.Now _ -> Optional.empty();
             case DisruptionBudget.Later(String why, String next) -> Optional.of(new Obstacle(why, next));
             case DisruptionBudget.Never(String why, String next) ->
@@ -107,33 +107,33 @@ final class MaintenanceTurn {
         };
     }
 
-    private Optional<Obstacle> away(ClusterSnapshot look) {
-        var known = Found.node(look, node);
-        if (!look.hasQuorum()) {
-            return withoutQuorum(look);
+    private Optional<Obstacle> away(ClusterSnapshot snapshot) {
+        var known = Lookup.node(snapshot, node);
+        if (!snapshot.hasQuorum()) {
+            return withoutQuorum(snapshot);
         }
         if (known.presence() != MembershipState.JOINED || !known.suspectedBy().isEmpty()) {
             return Optional.of(new Obstacle(node + " is not back yet", "ark node show " + node));
         }
-        return UnprotectedServices.on(look.state(), node).isEmpty()
+        return UnprotectedServices.on(snapshot.state(), node).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Obstacle(node + " has not taken its services over yet", "ark status"));
     }
 
-    private static Optional<Obstacle> withoutQuorum(ClusterSnapshot look) {
-        return Optional.of(new Obstacle(QuorumView.of(look).warning().text(), "ark quorum status"));
+    private static Optional<Obstacle> withoutQuorum(ClusterSnapshot snapshot) {
+        return Optional.of(new Obstacle(QuorumView.of(snapshot).warning().text(), "ark quorum status"));
     }
 
     /** Returns the first snapshot without an obstacle. */
     private ClusterSnapshot await(Function<ClusterSnapshot, Optional<Obstacle>> obstacle) throws InterruptedException {
         var line = new ProgressLine(ark.console());
         while (true) {
-            var look = ark.node().look();
-            Found.node(look, node);
-            var found = obstacle.apply(look);
+            var snapshot = ark.node().snapshot();
+            Lookup.node(snapshot, node);
+            var found = obstacle.apply(snapshot);
             if (found.isEmpty()) {
                 line.end();
-                return look;
+                return snapshot;
             }
             var waited = ark.console().time().nowMillis() - began;
             if (waited >= longest.toMillis()) {
@@ -147,7 +147,7 @@ final class MaintenanceTurn {
                                 found.get().next()));
             }
             line.show(Message.of("waiting: {}", found.get().why()), waited);
-            ark.console().time().pause(LOOK_EVERY_MILLIS);
+            ark.console().time().pause(CHECK_EVERY_MILLIS);
         }
     }
 }

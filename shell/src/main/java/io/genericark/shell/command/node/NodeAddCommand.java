@@ -62,6 +62,6 @@ final class NodeAddCommand implements Callable<Integer> {
                 .service(
                         new AddNode(node, role, new NodeAddress(consensus, paths), new TreeMap<>(), null),
                         wait,
-                        look -> NodeChangeView.added(look, node));
+                        snapshot -> NodeChangeView.added(snapshot, node));
     }
 }

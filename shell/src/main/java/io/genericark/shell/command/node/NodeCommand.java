@@ -9,8 +9,8 @@ import io.genericark.core.machine.ReleaseConfirmations;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
@@ -53,27 +53,27 @@ public final class NodeCommand {
 
     @Command(name = "list", description = "Lists the nodes.")
     int list() {
-        var look = ark.node().look();
-        var status = StatusView.of(look);
+        var snapshot = ark.node().snapshot();
+        var status = StatusView.of(snapshot);
         var console = ark.console();
         ark.print(
-                () -> ark.banner(look) + new StatusText(status, console.page()).nodes(),
-                () -> Json.document("ark.nodes/1", look, "nodes", status.nodes()),
+                () -> ark.banner(snapshot) + new StatusText(status, console.page()).nodes(),
+                () -> Json.document("ark.nodes/1", snapshot, "nodes", status.nodes()),
                 () -> status.nodes().stream().map(NodeRow::node).toList());
         return Exit.OK.code();
     }
 
     @Command(name = "show", description = "Shows everything known about a node.")
     int show(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        var look = ark.node().look();
-        Found.node(look, node);
-        var row = StatusView.of(look).nodes().stream()
+        var snapshot = ark.node().snapshot();
+        Lookup.node(snapshot, node);
+        var row = StatusView.of(snapshot).nodes().stream()
                 .filter(n -> n.node().equals(node.value()))
                 .findFirst()
                 .orElseThrow();
         ark.print(
-                () -> ark.banner(look) + NodeText.of(look, row),
-                () -> Json.document("ark.node/1", look, "shown", row),
+                () -> ark.banner(snapshot) + NodeText.of(snapshot, row),
+                () -> Json.document("ark.node/1", snapshot, "shown", row),
                 () -> List.of(row.node()));
         return Exit.OK.code();
     }
@@ -86,12 +86,12 @@ public final class NodeCommand {
             throws InterruptedException {
         var command = new SetMode(node, NodeMode.STANDBY);
         if (!yes) {
-            var refused = new Plans(ark).confirm(ark.node().look(), command);
+            var refused = new Plans(ark).confirm(ark.node().snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, look -> Progress.empty(look, node));
+        return new CommandSubmitter(ark).service(command, wait, snapshot -> Progress.empty(snapshot, node));
     }
 
     @Command(name = "resume", description = "Lets a node in standby run resources again.")
@@ -143,11 +143,11 @@ public final class NodeCommand {
     int confirmLost(
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var look = ark.node().look();
-        var command = new ConfirmLost(node, Found.node(look, node).incarnation(), "an operator");
+        var snapshot = ark.node().snapshot();
+        var command = new ConfirmLost(node, Lookup.node(snapshot, node).incarnation(), "an operator");
         return new Plans(ark)
                 .vouched(
-                        look,
+                        snapshot,
                         command,
                         yes,
                         "If " + node + " still runs, two nodes will run the same resources. Are you sure it is off?");
@@ -162,11 +162,11 @@ public final class NodeCommand {
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class) @Nullable Tag tag,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var look = ark.node().look();
-        var known = Found.node(look, node);
-        var left = tag == null ? ReleaseConfirmations.left(look.state(), known) : new TreeSet<>(Set.of(tag));
+        var snapshot = ark.node().snapshot();
+        var known = Lookup.node(snapshot, node);
+        var left = tag == null ? ReleaseConfirmations.left(snapshot.state(), known) : new TreeSet<>(Set.of(tag));
         var question = "If any part of " + (left.isEmpty() ? "it" : Names.of(left)) + " still runs on " + node
                 + ", two nodes will run it at the same time. Are you sure it is stopped there?";
-        return new Plans(ark).vouched(look, new ConfirmReleased(node, known.incarnation(), left), yes, question);
+        return new Plans(ark).vouched(snapshot, new ConfirmReleased(node, known.incarnation(), left), yes, question);
     }
 }

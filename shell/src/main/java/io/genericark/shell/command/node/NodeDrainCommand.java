@@ -8,12 +8,12 @@ import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.rehearsal.Rehearsal;
+import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -33,7 +33,7 @@ final class NodeDrainCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
-    private NodeId node = Unset.NODE;
+    private NodeId node = Placeholders.NODE;
 
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
@@ -47,24 +47,24 @@ final class NodeDrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var look = ark.node().look();
-        Found.node(look, node);
+        var snapshot = ark.node().snapshot();
+        Lookup.node(snapshot, node);
         var command = new SetMode(node, NodeMode.STANDBY);
-        var services = Hierarchies.all(look.state()).stream()
-                .filter(hierarchy ->
-                        node.equals(look.state().placementOf(hierarchy.key()).owner())
-                                && look.state().anyWanted(hierarchy))
-                .map(hierarchy -> Hierarchies.wantedName(look.state(), hierarchy))
+        var services = Hierarchies.all(snapshot.state()).stream()
+                .filter(hierarchy -> node.equals(
+                                snapshot.state().placementOf(hierarchy.key()).owner())
+                        && snapshot.state().anyWanted(hierarchy))
+                .map(hierarchy -> Hierarchies.wantedName(snapshot.state(), hierarchy))
                 .toList();
-        Plans.requirePossible(look, List.of(command));
-        var after = new Rehearsal(look.state(), look.nowMillis())
+        Plans.requirePossible(snapshot, List.of(command));
+        var after = new DryRun(snapshot.state(), snapshot.nowMillis())
                 .submit(command)
                 .carryOut()
                 .state();
         services.forEach(
-                tag -> requireSuccessor(look, tag, after.placementOf(tag).owner()));
+                tag -> requireSuccessor(snapshot, tag, after.placementOf(tag).owner()));
         if (!yes) {
-            var refused = new Plans(ark).confirm(look, command);
+            var refused = new Plans(ark).confirm(snapshot, command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
@@ -73,8 +73,8 @@ final class NodeDrainCommand implements Callable<Integer> {
     }
 
     /** A node that has just died counts as lost only when a majority has noticed it. */
-    private void requireSuccessor(ClusterSnapshot look, Tag tag, @Nullable NodeId next) {
-        if (next == null || next.equals(node) || !look.isHeard(next)) {
+    private void requireSuccessor(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId next) {
+        if (next == null || next.equals(node) || !snapshot.isHeard(next)) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(

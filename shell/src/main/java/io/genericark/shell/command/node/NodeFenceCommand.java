@@ -3,12 +3,12 @@ package io.genericark.shell.command.node;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.rehearsal.Simulations;
+import io.genericark.shell.dryrun.Simulations;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -26,7 +26,7 @@ final class NodeFenceCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
-    private NodeId node = Unset.NODE;
+    private NodeId node = Placeholders.NODE;
 
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
@@ -37,10 +37,10 @@ final class NodeFenceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        requirePossible(look);
+        var snapshot = ark.node().snapshot();
+        requirePossible(snapshot);
         if (!yes) {
-            var steps = Simulations.lose(look.state(), node, look.nowMillis());
+            var steps = Simulations.lose(snapshot.state(), node, snapshot.nowMillis());
             ark.tell(PlanText.of(steps, ark.console().page()).stripTrailing());
             var refused = new Plans(ark).ask(ark.say(Message.of("Power {} off?", node)));
             if (refused.isPresent()) {
@@ -50,22 +50,22 @@ final class NodeFenceCommand implements Callable<Integer> {
         ark.node().fence(node);
         ark.print(
                 () -> ark.say(Message.of("{} is off. It stays off until somebody starts it", node)) + "\n",
-                () -> Json.document("ark.fenced/1", look, "fenced", node),
+                () -> Json.document("ark.fenced/1", snapshot, "fenced", node),
                 () -> List.of(node.value()));
         return Exit.OK.code();
     }
 
-    private void requirePossible(ClusterSnapshot look) {
-        Found.node(look, node);
-        Plans.requireQuorum(look);
-        if (look.state().fencing() == null) {
+    private void requirePossible(ClusterSnapshot snapshot) {
+        Lookup.node(snapshot, node);
+        Plans.requireQuorum(snapshot);
+        if (snapshot.state().fencing() == null) {
             throw new CommandFailure(Exit.REFUSED, "the cluster has no fencing kit. Next: ark cluster set fencing KIT");
         }
-        if (node.equals(look.report().node())) {
+        if (node.equals(snapshot.report().node())) {
             throw new CommandFailure(
                     Exit.REFUSED, Message.of("{} cannot fence itself. Next: run this on another node", node));
         }
-        if (look.isHeard(node) && look.reached() <= look.state().majority()) {
+        if (snapshot.isHeard(node) && snapshot.reached() <= snapshot.state().majority()) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(

@@ -43,6 +43,6 @@ final class NodeRemoveCommand implements Callable<Integer> {
             return Exit.FAILED.code();
         }
         return new CommandSubmitter(ark)
-                .service(new RemoveNode(node), wait, look -> NodeChangeView.removed(look, node));
+                .service(new RemoveNode(node), wait, snapshot -> NodeChangeView.removed(snapshot, node));
     }
 }

@@ -5,7 +5,7 @@ import io.genericark.core.command.Command.AddNode;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.view.NodeChangeView;
@@ -58,11 +58,11 @@ final class NodeReplaceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var look = ark.node().look();
+        var snapshot = ark.node().snapshot();
         var address = new NodeAddress(consensus, paths);
         return new CommandSubmitter(ark)
                 .service(
-                        new AddNode(node, Found.node(look, old).role(), address, new TreeMap<>(), old),
+                        new AddNode(node, Lookup.node(snapshot, old).role(), address, new TreeMap<>(), old),
                         wait,
                         later -> NodeChangeView.added(later, node));
     }

@@ -6,7 +6,7 @@ import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.WaitOptions;
-import io.genericark.shell.rehearsal.SwitchoverPlan;
+import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.Progress;
@@ -37,13 +37,13 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var look = ark.node().look();
-        Plans.requireQuorum(look);
-        var command = SwitchoverPlan.commandOf(look.state(), id, "")
+        var snapshot = ark.node().snapshot();
+        Plans.requireQuorum(snapshot);
+        var command = SwitchoverPlan.commandOf(snapshot.state(), id, "")
                 .orElseThrow(() -> new CommandFailure(
                         Exit.NOT_FOUND,
                         Message.of("{} is not a plan of this cluster. Next: ark switchover TAG --to NODE --plan", id)));
-        if (!Plans.of(look, command).id().equals(id)) {
+        if (!Plans.of(snapshot, command).id().equals(id)) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(

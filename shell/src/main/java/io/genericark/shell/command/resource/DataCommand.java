@@ -34,16 +34,17 @@ public final class DataCommand implements Callable<Integer> {
 
     @Command(name = "status", description = "Shows the state of each copy. Exit code 3 if one is not current.")
     int status() {
-        var look = ark.node().look();
-        var copies = DataView.of(look.state());
+        var snapshot = ark.node().snapshot();
+        var copies = DataView.of(snapshot.state());
         var behind = copies.stream().filter(copy -> !copy.current()).toList();
         ark.print(
-                () -> ark.banner(look) + DataText.of(copies, look, ark.console().page()),
-                () -> Json.document("ark.data/1", look, "copies", copies),
+                () -> ark.banner(snapshot)
+                        + DataText.of(copies, snapshot, ark.console().page()),
+                () -> Json.document("ark.data/1", snapshot, "copies", copies),
                 () -> behind.stream()
                         .map(copy -> copy.tag() + " " + copy.node())
                         .toList());
-        return (behind.isEmpty() && look.hasQuorum() ? Exit.OK : Exit.DEGRADED).code();
+        return (behind.isEmpty() && snapshot.hasQuorum() ? Exit.OK : Exit.DEGRADED).code();
     }
 
     @Command(
@@ -54,10 +55,10 @@ public final class DataCommand implements Callable<Integer> {
             @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var look = ark.node().look();
-        var command = new AcceptData(tag, node, look.state().dataOf(tag).version());
+        var snapshot = ark.node().snapshot();
+        var command = new AcceptData(tag, node, snapshot.state().dataOf(tag).version());
         var question = Message.of("The writes that the copy of {} on {} lacks will be lost. Use it?", tag, node);
-        return new Plans(ark).vouched(look, command, yes, ark.say(question));
+        return new Plans(ark).vouched(snapshot, command, yes, ark.say(question));
     }
 
     @Command(
@@ -66,6 +67,6 @@ public final class DataCommand implements Callable<Integer> {
                     + " Only after exit code 0 may this node write alone.")
     int outdate(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
         return new CommandSubmitter(ark)
-                .now(new OutdateData(tag, ark.node().look().report().node()));
+                .now(new OutdateData(tag, ark.node().snapshot().report().node()));
     }
 }

@@ -30,7 +30,7 @@ public final class FailoverCommand {
                 .service(
                         new AnswerFailover(tag, FailoverAnswer.APPROVE),
                         wait,
-                        look -> Progress.toService(look, tag, null));
+                        snapshot -> Progress.toService(snapshot, tag, null));
     }
 
     @Command(

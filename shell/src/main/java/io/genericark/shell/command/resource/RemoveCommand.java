@@ -4,8 +4,8 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Remove;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.view.Progress;
@@ -20,7 +20,7 @@ public final class RemoveCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
@@ -36,11 +36,11 @@ public final class RemoveCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var command = new Remove(tag);
         if (!yes) {
-            var refused = new Plans(ark).confirm(ark.node().look(), command);
+            var refused = new Plans(ark).confirm(ark.node().snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, look -> Progress.outOfService(look, tag));
+        return new CommandSubmitter(ark).service(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
     }
 }

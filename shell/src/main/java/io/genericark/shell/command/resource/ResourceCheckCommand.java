@@ -6,10 +6,10 @@ import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
 import java.util.List;
@@ -25,7 +25,7 @@ final class ResourceCheckCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Option(names = "--deep", description = "run the slower, thorough check, if the kit has one")
     private boolean deep;
@@ -36,10 +36,10 @@ final class ResourceCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        Found.resource(look, tag);
-        var here = look.report().node();
-        var owner = look.state().placementOf(tag).owner();
+        var snapshot = ark.node().snapshot();
+        Lookup.resource(snapshot, tag);
+        var here = snapshot.report().node();
+        var owner = snapshot.state().placementOf(tag).owner();
         if (!here.equals(owner)) {
             ark.tell(Message.of(
                     "checked on {}, but it is {}; to ask another node, use --socket",
@@ -49,7 +49,7 @@ final class ResourceCheckCommand implements Callable<Integer> {
         var seen = ark.node().inspect(new Inspect(tag, deep ? Inspection.DEEP_CHECK : Inspection.QUICK_CHECK));
         ark.print(
                 () -> tag + " on " + here + ": " + Inspections.text(seen),
-                () -> Json.document("ark.inspection/1", look, "inspection", seen),
+                () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
                 () -> List.of(seen.outcome()));
         return exit(seen).code();
     }

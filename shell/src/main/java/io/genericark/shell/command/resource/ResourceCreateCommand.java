@@ -18,7 +18,7 @@ import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.PasswordHints;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.ParameterNames;
@@ -45,7 +45,7 @@ final class ResourceCreateCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "TAG", description = "name of the resource, unique in the cluster")
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Parameters(
             index = "1..*",
@@ -141,9 +141,9 @@ final class ResourceCreateCommand implements Callable<Integer> {
 
     /** The kit may be installed there later; until then the resource cannot run there. */
     private void warnWhereMissing(Resource resource, AdminReply.Kit kit) {
-        var look = ark.node().look();
-        var row = KitRow.of(look, KitCompatibility.bare(resource.kit()));
-        var known = look.state().resources().getOrDefault(resource.tag(), resource);
+        var snapshot = ark.node().snapshot();
+        var row = KitRow.of(snapshot, KitCompatibility.bare(resource.kit()));
+        var known = snapshot.state().resources().getOrDefault(resource.tag(), resource);
         var missing = row.places().stream()
                 .filter(p -> p.state().equals("missing") || p.state().equals("none"))
                 .map(KitRow.Place::node)

@@ -8,9 +8,9 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.Extensions;
@@ -33,7 +33,7 @@ final class ResourceExtendCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Parameters(index = "1", paramLabel = "NODE:PRIORITY", completionCandidates = ExtensionNames.class)
     private String extensions = "";
@@ -47,25 +47,26 @@ final class ResourceExtendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var resource = Found.resource(look, tag);
+        var snapshot = ark.node().snapshot();
+        var resource = Lookup.resource(snapshot, tag);
         var commands = new ArrayList<Command>();
         Extensions.parse(extensions).forEach((node, priority) -> {
             if (!only) {
-                commands.addAll(others(look, node, priority));
+                commands.addAll(others(snapshot, node, priority));
             }
             commands.add(new Extend(resource.tag(), node, priority));
         });
-        Plans.requirePossible(look, commands);
+        Plans.requirePossible(snapshot, commands);
         commands.forEach(new CommandSubmitter(ark)::now);
         return Exit.OK.code();
     }
 
     /** The other members that are not extended to the node yet; they get the same priority, or the next one that is free. */
-    private List<Extend> others(ClusterSnapshot look, NodeId node, int priority) {
-        return Hierarchies.of(look.state(), tag).members().stream()
+    private List<Extend> others(ClusterSnapshot snapshot, NodeId node, int priority) {
+        return Hierarchies.of(snapshot.state(), tag).members().stream()
                 .filter(member -> !member.equals(tag))
-                .map(member -> Objects.requireNonNull(look.state().resources().get(member)))
+                .map(member ->
+                        Objects.requireNonNull(snapshot.state().resources().get(member)))
                 .filter(member -> !member.priorities().containsKey(node))
                 .map(member -> new Extend(member.tag(), node, free(member, priority)))
                 .toList();

@@ -18,11 +18,12 @@ final class ResourceListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var status = StatusView.of(look);
+        var snapshot = ark.node().snapshot();
+        var status = StatusView.of(snapshot);
         ark.print(
-                () -> ark.banner(look) + new StatusText(status, ark.console().page()).resources(),
-                () -> Json.document("ark.resources/1", look, "resources", status.resources()),
+                () -> ark.banner(snapshot)
+                        + new StatusText(status, ark.console().page()).resources(),
+                () -> Json.document("ark.resources/1", snapshot, "resources", status.resources()),
                 () -> status.resources().stream().map(ResourceRow::tag).toList());
         return 0;
     }

@@ -5,7 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
 import java.util.concurrent.Callable;
@@ -17,7 +17,7 @@ final class ResourcePlanCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     ResourcePlanCommand(Ark ark) {
         this.ark = ark;
@@ -25,12 +25,12 @@ final class ResourcePlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var seen = Inspections.ask(ark, look, tag, Inspection.PLAN, "plan");
+        var snapshot = ark.node().snapshot();
+        var seen = Inspections.ask(ark, snapshot, tag, Inspection.PLAN, "plan");
         ark.print(
-                () -> tag + " on " + look.report().node() + ": " + Inspections.text(seen)
+                () -> tag + " on " + snapshot.report().node() + ": " + Inspections.text(seen)
                         + (seen.outcome().equals("OK") && seen.lines().isEmpty() ? "nothing would change\n" : ""),
-                () -> Json.document("ark.inspection/1", look, "inspection", seen),
+                () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
                 seen::lines);
         if (!seen.outcome().equals("OK")) {
             return Exit.FAILED.code();

@@ -5,7 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.FindingsText;
 import java.util.List;
@@ -21,7 +21,7 @@ final class ResourcePreflightCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     ResourcePreflightCommand(Ark ark) {
         this.ark = ark;
@@ -29,12 +29,12 @@ final class ResourcePreflightCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var seen = Inspections.ask(ark, look, tag, Inspection.PREFLIGHT, "run a preflight");
+        var snapshot = ark.node().snapshot();
+        var seen = Inspections.ask(ark, snapshot, tag, Inspection.PREFLIGHT, "run a preflight");
         ark.print(
-                () -> tag + " on " + look.report().node() + ": " + Inspections.text(seen)
+                () -> tag + " on " + snapshot.report().node() + ": " + Inspections.text(seen)
                         + FindingsText.of(seen.findings(), ark.console().page()),
-                () -> Json.document("ark.inspection/1", look, "inspection", seen),
+                () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
                 () -> List.of(seen.outcome()));
         return Inspections.exit(seen.outcome(), seen.findings()).code();
     }

@@ -5,12 +5,12 @@ import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.PasswordHints;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.command.completion.PolicyNames;
@@ -43,7 +43,7 @@ final class ResourceSetCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Parameters(
             index = "1..*",
@@ -95,10 +95,10 @@ final class ResourceSetCommand implements Callable<Integer> {
         if (parameters.isEmpty() && policy.isEmpty() && !now) {
             throw new CommandFailure(Exit.USAGE, "nothing to set: give NAME=VALUE or --policy NAME=VALUE");
         }
-        var look = ark.node().look();
-        var changes = changes(look, Found.resource(look, tag));
-        var restart = now && isRestartNeeded(look, changes);
-        var refused = confirm(look, changes, restart);
+        var snapshot = ark.node().snapshot();
+        var changes = changes(snapshot, Lookup.resource(snapshot, tag));
+        var restart = now && isRestartNeeded(snapshot, changes);
+        var refused = confirm(snapshot, changes, restart);
         if (refused.isPresent()) {
             return refused.get().code();
         }
@@ -106,7 +106,7 @@ final class ResourceSetCommand implements Callable<Integer> {
         changes.forEach(restart ? submitter::quietly : submitter::now);
         PasswordHints.of(tag, parameters).forEach(ark::tell);
         if (restart) {
-            var owner = look.state().placementOf(tag).owner();
+            var owner = snapshot.state().placementOf(tag).owner();
             return submitter.service(new Command.Restart(tag), wait, l -> Progress.toService(l, tag, owner));
         }
         return changes.isEmpty()
@@ -114,7 +114,7 @@ final class ResourceSetCommand implements Callable<Integer> {
                 : Exit.OK.code();
     }
 
-    private List<Command> changes(ClusterSnapshot look, Resource resource) {
+    private List<Command> changes(ClusterSnapshot snapshot, Resource resource) {
         var changes = new ArrayList<Command>();
         if (!parameters.isEmpty()) {
             var given = NodeParameters.split(parameters);
@@ -136,23 +136,23 @@ final class ResourceSetCommand implements Callable<Integer> {
             changes.add(new Command.SetPolicy(tag, PolicyTable.RESOURCE.change(resource.policy(), others)));
         }
         if (!failover.isEmpty()) {
-            var now = look.state().policies().rules().failoverOf(tag);
+            var now = snapshot.state().policies().rules().failoverOf(tag);
             changes.add(new Command.SetFailover(tag, PolicyTable.FAILOVER.change(now, failover)));
         }
         if (!colocation.isEmpty()) {
-            var now = look.state().policies().rules().colocationOf(tag);
+            var now = snapshot.state().policies().rules().colocationOf(tag);
             changes.add(new Command.SetColocation(tag, PolicyTable.COLOCATION.change(now, colocation)));
         }
         return changes;
     }
 
     /** True when the resource would run with other parameters than the configured ones after these changes. */
-    private boolean isRestartNeeded(ClusterSnapshot look, List<Command> changes) {
-        return Plans.after(look, changes).placementOf(tag).restoredWith().containsKey(tag);
+    private boolean isRestartNeeded(ClusterSnapshot snapshot, List<Command> changes) {
+        return Plans.after(snapshot, changes).placementOf(tag).restoredWith().containsKey(tag);
     }
 
     /** Fails before anything is changed if the restart is impossible. Other neighbours may stop the resource, too. */
-    private Optional<Exit> confirm(ClusterSnapshot look, List<Command> changes, boolean restart) {
+    private Optional<Exit> confirm(ClusterSnapshot snapshot, List<Command> changes, boolean restart) {
         if (!restart && changes.stream().noneMatch(Command.SetColocation.class::isInstance)) {
             return Optional.empty();
         }
@@ -161,9 +161,9 @@ final class ResourceSetCommand implements Callable<Integer> {
             all.add(new Command.Restart(tag));
         }
         if (yes) {
-            Plans.steps(look, all);
+            Plans.steps(snapshot, all);
             return Optional.empty();
         }
-        return new Plans(ark).confirm(look, all);
+        return new Plans(ark).confirm(snapshot, all);
     }
 }

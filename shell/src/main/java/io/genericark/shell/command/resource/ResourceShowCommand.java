@@ -8,9 +8,9 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.ResourceText;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -41,7 +41,7 @@ final class ResourceShowCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     ResourceShowCommand(Ark ark) {
         this.ark = ark;
@@ -49,25 +49,30 @@ final class ResourceShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var resource = Found.resource(look, tag);
+        var snapshot = ark.node().snapshot();
+        var resource = Lookup.resource(snapshot, tag);
         ark.print(
-                () -> ark.banner(look) + ResourceText.of(look, resource),
-                () -> Json.document("ark.resource/1", look, "resource", shown(look, resource)),
+                () -> ark.banner(snapshot) + ResourceText.of(snapshot, resource),
+                () -> Json.document("ark.resource/1", snapshot, "resource", shown(snapshot, resource)),
                 () -> List.of(tag.value()));
         return 0;
     }
 
-    private static Shown shown(ClusterSnapshot look, Resource resource) {
+    private static Shown shown(ClusterSnapshot snapshot, Resource resource) {
         var states = new TreeMap<NodeId, ResourceStatus>();
-        resource.priorities().keySet().forEach(n -> states.put(n, look.state().statusOf(resource.tag(), n)));
+        resource.priorities()
+                .keySet()
+                .forEach(n -> states.put(n, snapshot.state().statusOf(resource.tag(), n)));
         return new Shown(
                 resource,
-                look.state().placementOf(resource.tag()).restoredWith().getOrDefault(resource.tag(), new TreeMap<>()),
+                snapshot.state()
+                        .placementOf(resource.tag())
+                        .restoredWith()
+                        .getOrDefault(resource.tag(), new TreeMap<>()),
                 states,
-                Hierarchies.parents(look.state(), resource.tag()),
-                Hierarchies.children(look.state(), resource.tag()),
-                look.state().policies().rules().failoverOf(resource.tag()),
-                look.state().policies().rules().colocationOf(resource.tag()));
+                Hierarchies.parents(snapshot.state(), resource.tag()),
+                Hierarchies.children(snapshot.state(), resource.tag()),
+                snapshot.state().policies().rules().failoverOf(resource.tag()),
+                snapshot.state().policies().rules().colocationOf(resource.tag()));
     }
 }

@@ -3,8 +3,8 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.TreeText;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -29,22 +29,22 @@ final class ResourceTreeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var rows = rows(look);
+        var snapshot = ark.node().snapshot();
+        var rows = rows(snapshot);
         ark.print(
-                () -> ark.banner(look) + TreeText.of(rows, ark.console().page()),
-                () -> Json.document("ark.resources/1", look, "resources", rows),
+                () -> ark.banner(snapshot) + TreeText.of(rows, ark.console().page()),
+                () -> Json.document("ark.resources/1", snapshot, "resources", rows),
                 () -> rows.stream().map(ResourceRow::tag).toList());
         return 0;
     }
 
-    private List<ResourceRow> rows(ClusterSnapshot look) {
-        var all = StatusView.of(look).resources();
+    private List<ResourceRow> rows(ClusterSnapshot snapshot) {
+        var all = StatusView.of(snapshot).resources();
         if (tag == null) {
             return all;
         }
-        Found.resource(look, tag);
-        var members = Hierarchies.of(look.state(), tag).members();
+        Lookup.resource(snapshot, tag);
+        var members = Hierarchies.of(snapshot.state(), tag).members();
         return all.stream().filter(r -> members.contains(new Tag(r.tag()))).toList();
     }
 }

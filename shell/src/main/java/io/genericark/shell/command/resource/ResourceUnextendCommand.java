@@ -7,9 +7,9 @@ import io.genericark.core.command.Command.Unextend;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
@@ -27,10 +27,10 @@ final class ResourceUnextendCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Parameters(index = "1", paramLabel = "NODE", completionCandidates = NodeNames.class)
-    private NodeId node = Unset.NODE;
+    private NodeId node = Placeholders.NODE;
 
     @Option(names = "--hierarchy", description = "remove it from every resource of the hierarchy")
     private boolean hierarchy;
@@ -45,22 +45,22 @@ final class ResourceUnextendCommand implements Callable<Integer> {
         if (!hierarchy) {
             return submitter.now(new Unextend(tag, node));
         }
-        var look = ark.node().look();
-        var commands = members(look);
+        var snapshot = ark.node().snapshot();
+        var commands = members(snapshot);
         if (commands.isEmpty()) {
             return submitter.unchanged("nothing of the hierarchy of " + tag + " is extended to " + node);
         }
-        Plans.requirePossible(look, commands);
+        Plans.requirePossible(snapshot, commands);
         commands.forEach(submitter::now);
         return Exit.OK.code();
     }
 
-    private List<Command> members(ClusterSnapshot look) {
-        Found.resource(look, tag);
-        Found.node(look, node);
-        return Hierarchies.of(look.state(), tag).members().stream()
+    private List<Command> members(ClusterSnapshot snapshot) {
+        Lookup.resource(snapshot, tag);
+        Lookup.node(snapshot, node);
+        return Hierarchies.of(snapshot.state(), tag).members().stream()
                 .filter(member -> Objects.requireNonNull(
-                                look.state().resources().get(member))
+                                snapshot.state().resources().get(member))
                         .priorities()
                         .containsKey(node))
                 .map(member -> (Command) new Unextend(member, node))

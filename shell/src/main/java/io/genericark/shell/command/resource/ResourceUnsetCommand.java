@@ -6,10 +6,10 @@ import io.genericark.core.command.Command.UnsetParameters;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class ResourceUnsetCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Parameters(
             index = "1..*",
@@ -44,7 +44,7 @@ final class ResourceUnsetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var resource = Found.resource(ark.node().look(), tag);
+        var resource = Lookup.resource(ark.node().snapshot(), tag);
         var written = new TreeMap<String, String>();
         names.forEach(name -> written.put(name, ""));
         var removed = NodeParameters.split(written);

@@ -7,7 +7,7 @@ import io.genericark.core.command.Command.Restore;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -24,7 +24,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Option(names = "--on", paramLabel = "NODE", completionCandidates = NodeNames.class, description = "target node")
     private @Nullable NodeId on;
@@ -41,10 +41,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var overlook = force ? KitOverride.KITS : KitOverride.NOTHING;
+        var kitOverride = force ? KitOverride.KITS : KitOverride.NOTHING;
         var code = new CommandSubmitter(ark)
-                .service(new Restore(tag, on, overlook), wait, look -> Progress.toService(look, tag, on));
-        if (ark.node().look().state().placementOf(tag).restoredWith().containsKey(tag)) {
+                .service(new Restore(tag, on, kitOverride), wait, snapshot -> Progress.toService(snapshot, tag, on));
+        if (ark.node().snapshot().state().placementOf(tag).restoredWith().containsKey(tag)) {
             ark.tell(Message.of(
                     "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
                     tag,

@@ -6,8 +6,8 @@ import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -25,7 +25,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Option(
             names = "--to",
@@ -33,7 +33,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
             paramLabel = "NODE",
             completionCandidates = NodeNames.class,
             description = "target node")
-    private NodeId to = Unset.NODE;
+    private NodeId to = Placeholders.NODE;
 
     @Option(names = "--force", description = "move it even if its kits are missing or differ there")
     private boolean force;
@@ -58,14 +58,14 @@ public final class SwitchoverCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var command = new Switchover(tag, to, reason, force ? KitOverride.KITS : KitOverride.NOTHING);
         if (plan) {
-            return new Plans(ark).print(ark.node().look(), new Switchover(tag, to, "", command.overlook()));
+            return new Plans(ark).print(ark.node().snapshot(), new Switchover(tag, to, "", command.overlook()));
         }
         if (!yes) {
-            var refused = new Plans(ark).confirm(ark.node().look(), command);
+            var refused = new Plans(ark).confirm(ark.node().snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, look -> Progress.toService(look, tag, to));
+        return new CommandSubmitter(ark).service(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
     }
 }

@@ -54,7 +54,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var examinations = isMeant(here)
                 ? ark.node().examine(new Examine(aws ? Scope.AWS : Scope.ALL)).examinations()
                 : List.<Examination>of();
-        var elsewhere = PreflightIssue.of(ark.node().look()).stream()
+        var elsewhere = PreflightIssue.of(ark.node().snapshot()).stream()
                 .filter(a -> !a.node().equals(here) && isMeant(a.node()))
                 .toList();
         ark.print(
@@ -66,11 +66,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** The node that answers; fails if the node asked for is not in the cluster. */
     private NodeId here() {
-        ClusterSnapshot look = ark.node().look();
-        if (node != null && !look.state().nodes().containsKey(node)) {
+        ClusterSnapshot snapshot = ark.node().snapshot();
+        if (node != null && !snapshot.state().nodes().containsKey(node)) {
             throw new CommandFailure(Exit.NOT_FOUND, Message.of("there is no node {}. Next: ark node list", node));
         }
-        return look.report().node();
+        return snapshot.report().node();
     }
 
     private boolean isMeant(NodeId each) {

@@ -21,7 +21,7 @@ final class Nagios {
 
     int call() {
         try {
-            return of(StatusView.of(ark.node().look()));
+            return of(StatusView.of(ark.node().snapshot()));
         } catch (CommandFailure unreachable) {
             return say(UNKNOWN, "UNKNOWN - " + unreachable.getMessage());
         }

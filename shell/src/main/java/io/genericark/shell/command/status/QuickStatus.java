@@ -60,7 +60,7 @@ public final class QuickStatus implements StatusRenderer {
                 Branches.valueOf(request.branches()),
                 Language.valueOf(request.language()));
         var access = new NodeAccess(node::apply, Time.SYSTEM);
-        var snapshot = access.look();
+        var snapshot = access.snapshot();
         if (snapshot.state().resources().size() > MOST_RESOURCES) {
             return new AdminReply.Failed(
                     AdminReply.Failure.REFUSED, "a node renders at most " + MOST_RESOURCES + " resources");

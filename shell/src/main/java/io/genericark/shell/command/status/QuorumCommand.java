@@ -24,11 +24,11 @@ public final class QuorumCommand implements Callable<Integer> {
 
     @Command(name = "status", description = "Shows voters, lease and consensus. Exit code 3 without quorum.")
     int status() {
-        var look = ark.node().look();
-        var quorum = QuorumView.of(look);
+        var snapshot = ark.node().snapshot();
+        var quorum = QuorumView.of(snapshot);
         ark.print(
-                () -> ark.banner(look) + QuorumText.of(look.report().node(), quorum),
-                () -> Json.document("ark.quorum/1", look, "voting", quorum),
+                () -> ark.banner(snapshot) + QuorumText.of(snapshot.report().node(), quorum),
+                () -> Json.document("ark.quorum/1", snapshot, "voting", quorum),
                 () -> List.of(quorum.quorum()));
         return quorum.isReached() ? Exit.OK.code() : Exit.DEGRADED.code();
     }

@@ -8,8 +8,8 @@ import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.rehearsal.RehearsedResource;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeRehearsals;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.RehearsalText;
@@ -61,14 +61,15 @@ public final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var look = ark.node().look();
+        var snapshot = ark.node().snapshot();
         var hierarchies = tag == null
-                ? List.copyOf(Hierarchies.all(look.state()))
-                : List.of(Hierarchies.of(look.state(), Found.resource(look, tag).tag()));
+                ? List.copyOf(Hierarchies.all(snapshot.state()))
+                : List.of(Hierarchies.of(
+                        snapshot.state(), Lookup.resource(snapshot, tag).tag()));
         var tags = new TreeSet<Tag>();
         hierarchies.forEach(hierarchy -> tags.addAll(hierarchy.members()));
         var nodes = hierarchies.stream()
-                .flatMap(hierarchy -> RehearsalView.nodes(look.state(), hierarchy).stream())
+                .flatMap(hierarchy -> RehearsalView.nodes(snapshot.state(), hierarchy).stream())
                 .collect(Collectors.toSet());
         var rehearsals = new NodeRehearsals(ark, timeout);
         var found = EachNode.ask(nodes, node -> last || accept ? stored(node, tags) : rehearsals.run(node, tags));
@@ -79,11 +80,12 @@ public final class RehearseCommand implements Callable<Integer> {
             }
             missing.put(node, failure.message());
         });
-        var view = RehearsalView.of(look.state(), hierarchies, found.answers(), missing);
+        var view = RehearsalView.of(snapshot.state(), hierarchies, found.answers(), missing);
         ark.print(
-                () -> ark.banner(look)
-                        + RehearsalText.of(view, look.nowMillis(), ark.console().page()),
-                () -> Json.document("ark.rehearsal/1", look, "takeovers", view.takeovers()),
+                () -> ark.banner(snapshot)
+                        + RehearsalText.of(
+                                view, snapshot.nowMillis(), ark.console().page()),
+                () -> Json.document("ark.rehearsal/1", snapshot, "takeovers", view.takeovers()),
                 () -> view.takeovers().stream()
                         .filter(each -> each.result() != Result.READY)
                         .map(each -> each.service() + " " + each.node())

@@ -4,12 +4,12 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
-import io.genericark.shell.rehearsal.Simulations;
-import io.genericark.shell.rehearsal.Step;
+import io.genericark.shell.dryrun.Simulations;
+import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -30,53 +30,54 @@ public final class SimulateCommand {
 
     @Command(name = "lose", description = "Simulates the loss of a node.")
     int lose(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        var look = ark.node().look();
-        Found.node(look, node);
-        return print(look, Simulations.lose(look.state(), node, look.nowMillis()));
+        var snapshot = ark.node().snapshot();
+        Lookup.node(snapshot, node);
+        return print(snapshot, Simulations.lose(snapshot.state(), node, snapshot.nowMillis()));
     }
 
     @Command(name = "fail", description = "Simulates a resource failure that local recovery does not fix.")
     int fail(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        var look = ark.node().look();
-        Found.resource(look, tag);
-        return print(look, Simulations.fail(look.state(), tag, look.nowMillis()));
+        var snapshot = ark.node().snapshot();
+        Lookup.resource(snapshot, tag);
+        return print(snapshot, Simulations.fail(snapshot.state(), tag, snapshot.nowMillis()));
     }
 
     @Command(name = "partition", description = "Simulates a network partition between two groups of nodes.")
     int partition(@Parameters(paramLabel = "A,B/C") String groups) {
-        var look = ark.node().look();
+        var snapshot = ark.node().snapshot();
         var sides = groups.split("/", -1);
         if (sides.length != 2) {
             throw new CommandFailure(Exit.USAGE, "give two groups of nodes, such as node-a,node-b/node-c");
         }
-        var one = side(look, sides[0]);
-        var other = side(look, sides[1]);
+        var one = side(snapshot, sides[0]);
+        var other = side(snapshot, sides[1]);
         var all = new TreeSet<>(one);
         all.addAll(other);
-        if (all.size() != one.size() + other.size() || !all.equals(look.state().voters())) {
+        if (all.size() != one.size() + other.size()
+                || !all.equals(snapshot.state().voters())) {
             throw new CommandFailure(
                     Exit.USAGE,
                     Message.of(
                             "each node must be in exactly one of the two groups; the nodes are {}",
-                            look.state().voters()));
+                            snapshot.state().voters()));
         }
-        return print(look, Simulations.partition(look.state(), one, other, look.nowMillis()));
+        return print(snapshot, Simulations.partition(snapshot.state(), one, other, snapshot.nowMillis()));
     }
 
-    private static SortedSet<NodeId> side(ClusterSnapshot look, String names) {
+    private static SortedSet<NodeId> side(ClusterSnapshot snapshot, String names) {
         var side = new TreeSet<NodeId>();
         for (var name : names.split(",", -1)) {
             if (!name.isBlank()) {
-                side.add(Found.node(look, new NodeId(name.strip())).id());
+                side.add(Lookup.node(snapshot, new NodeId(name.strip())).id());
             }
         }
         return side;
     }
 
-    private int print(ClusterSnapshot look, List<Step> steps) {
+    private int print(ClusterSnapshot snapshot, List<Step> steps) {
         record Simulated(List<Step> steps) {}
         ark.print(
-                () -> ark.banner(look) + PlanText.of(steps, ark.console().page()),
+                () -> ark.banner(snapshot) + PlanText.of(steps, ark.console().page()),
                 () -> Json.document("ark.simulation/1", new Simulated(steps)),
                 List::of);
         return Exit.OK.code();

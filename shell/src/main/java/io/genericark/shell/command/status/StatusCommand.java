@@ -60,9 +60,9 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private Exit show(String before) throws InterruptedException {
-        ClusterSnapshot look;
+        ClusterSnapshot snapshot;
         try {
-            look = ark.node().look();
+            snapshot = ark.node().snapshot();
         } catch (CommandFailure unreachable) {
             if (every == null) {
                 throw unreachable;
@@ -71,9 +71,9 @@ public final class StatusCommand implements Callable<Integer> {
             ark.tell(Message.of("ark: {}", unreachable.message()));
             return unreachable.exit();
         }
-        var status = StatusView.of(look.withChecks(ark.node().checksElsewhere(look)));
+        var status = StatusView.of(snapshot.withChecks(ark.node().checksElsewhere(snapshot)));
         ark.print(
-                () -> before + text(look, status),
+                () -> before + text(snapshot, status),
                 () -> Json.document("ark.status/1", status),
                 () -> List.of(status.health().name().toLowerCase(Locale.ROOT).replace('_', '-')));
         return exit(status);
@@ -83,13 +83,13 @@ public final class StatusCommand implements Callable<Integer> {
         return status.health() == StatusView.Health.OK ? Exit.OK : Exit.DEGRADED;
     }
 
-    private String text(ClusterSnapshot look, StatusView status) {
+    private String text(ClusterSnapshot snapshot, StatusView status) {
         var page = ark.console().page();
         var text = new StatusText(status, page);
         if (by == null) {
             return text.text();
         }
-        var places = new PlacesText(look, page);
+        var places = new PlacesText(snapshot, page);
         return text.heading() + "\n"
                 + switch (by) {
                     case NODE -> places.byNode();

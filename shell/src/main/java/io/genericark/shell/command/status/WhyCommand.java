@@ -30,21 +30,21 @@ public final class WhyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var look = ark.node().look();
-        var why = why(look);
+        var snapshot = ark.node().snapshot();
+        var why = why(snapshot);
         ark.print(
-                () -> ark.banner(look) + WhyText.of(why, ark.console().page(), ZoneId.systemDefault()),
-                () -> Json.document("ark.why/1", look, "why", why),
+                () -> ark.banner(snapshot) + WhyText.of(why, ark.console().page(), ZoneId.systemDefault()),
+                () -> Json.document("ark.why/1", snapshot, "why", why),
                 () -> List.of(why.subject()));
         return Exit.OK.code();
     }
 
-    private WhyView why(ClusterSnapshot look) {
-        if (look.state().resources().containsKey(new Tag(name))) {
-            return WhyView.ofResource(look, new Tag(name));
+    private WhyView why(ClusterSnapshot snapshot) {
+        if (snapshot.state().resources().containsKey(new Tag(name))) {
+            return WhyView.ofResource(snapshot, new Tag(name));
         }
-        if (look.state().nodes().containsKey(new NodeId(name))) {
-            return WhyView.ofNode(look, new NodeId(name));
+        if (snapshot.state().nodes().containsKey(new NodeId(name))) {
+            return WhyView.ofNode(snapshot, new NodeId(name));
         }
         throw new CommandFailure(
                 Exit.NOT_FOUND,

@@ -2,8 +2,8 @@ package io.genericark.shell.command.vip;
 
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.render.VipText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -35,24 +35,24 @@ public final class VipCommand {
 
     @Command(name = "list", description = "Lists the resources that hold a VIP.")
     int list() {
-        var look = ark.node().look();
-        var vips = StatusView.of(look).resources().stream()
-                .filter(r -> !address(look, r).isEmpty())
-                .map(r -> new Vip(r.tag(), address(look, r), r.kit(), r.state(), r.on()))
+        var snapshot = ark.node().snapshot();
+        var vips = StatusView.of(snapshot).resources().stream()
+                .filter(r -> !address(snapshot, r).isEmpty())
+                .map(r -> new Vip(r.tag(), address(snapshot, r), r.kit(), r.state(), r.on()))
                 .toList();
         ark.print(
-                () -> ark.banner(look)
+                () -> ark.banner(snapshot)
                         + VipText.list(
                                 vips.stream()
                                         .map(v -> List.of(v.tag(), v.vip(), v.kit(), v.state(), v.on()))
                                         .toList(),
                                 ark.console().page()),
-                () -> Json.document("ark.vips/1", look, "vips", vips),
+                () -> Json.document("ark.vips/1", snapshot, "vips", vips),
                 () -> vips.stream().map(Vip::tag).toList());
         return Exit.OK.code();
     }
 
-    private static String address(ClusterSnapshot look, ResourceRow row) {
-        return Found.resource(look, new Tag(row.tag())).parameters().getOrDefault(PARAMETER, "");
+    private static String address(ClusterSnapshot snapshot, ResourceRow row) {
+        return Lookup.resource(snapshot, new Tag(row.tag())).parameters().getOrDefault(PARAMETER, "");
     }
 }

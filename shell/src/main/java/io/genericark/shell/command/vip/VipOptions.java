@@ -9,11 +9,11 @@ import io.genericark.crossregion.snapshot.Snapshot;
 import io.genericark.crossregion.snapshot.UnreadableSnapshotException;
 import io.genericark.crossregion.topology.TableId;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Inspections;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
-import io.genericark.shell.rehearsal.VipRehearsal;
+import io.genericark.shell.dryrun.VipDryRun;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -91,11 +91,11 @@ public final class VipOptions {
     }
 
     /** Whether this resource's kit observes what a rehearsal needs. */
-    public static boolean canRehearse(ClusterSnapshot look, Tag tag) {
-        return KitCompatibility.bare(Found.resource(look, tag).kit()).equals(KIT);
+    public static boolean canRehearse(ClusterSnapshot current, Tag tag) {
+        return KitCompatibility.bare(Lookup.resource(current, tag).kit()).equals(KIT);
     }
 
-    VipRehearsal rehearsal(Ark ark) {
+    VipDryRun rehearsal(Ark ark) {
         try {
             if (file != null) {
                 return stored(file);
@@ -111,7 +111,7 @@ public final class VipOptions {
         }
     }
 
-    private VipRehearsal stored(Path from) {
+    private VipDryRun stored(Path from) {
         if (to == null) {
             throw new CommandFailure(Exit.USAGE, "a rehearsal needs both --from-snapshot FILE and --to NODE");
         }
@@ -124,9 +124,9 @@ public final class VipOptions {
         }
     }
 
-    private VipRehearsal live(Ark ark, Tag of) {
-        var look = ark.node().look();
-        if (!canRehearse(look, of)) {
+    private VipDryRun live(Ark ark, Tag of) {
+        var current = ark.node().snapshot();
+        if (!canRehearse(current, of)) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(
@@ -134,20 +134,20 @@ public final class VipOptions {
                                     + " have it: ark resource plan {}, or: ark vip trace {}",
                             of,
                             KIT,
-                            Found.resource(look, of).kit(),
+                            Lookup.resource(current, of).kit(),
                             of,
                             of));
         }
-        var owner = look.state().placementOf(of).owner();
+        var owner = current.state().placementOf(of).owner();
         var node = to != null ? to : owner != null ? owner.value() : "";
         if (node.isEmpty()) {
             throw new CommandFailure(
                     Exit.REFUSED, Message.of("{} is not in service on any node. Next: add --to NODE", of));
         }
-        return rehearsal(Inspections.snapshot(ark, look, of), node);
+        return rehearsal(Inspections.snapshot(ark, current, of), node);
     }
 
-    private VipRehearsal rehearsal(String json, String node) {
+    private VipDryRun rehearsal(String json, String node) {
         var snapshot = Snapshot.read(json);
         var own = snapshot.scope();
         var scope = new Scope(
@@ -155,7 +155,7 @@ public final class VipOptions {
                 include.isEmpty() ? own.include() : tables(include),
                 own.exclude(),
                 createMissing ? Missing.CREATE : own.missing());
-        return VipRehearsal.of(snapshot, node, scope.without(tables(exclude)));
+        return VipDryRun.of(snapshot, node, scope.without(tables(exclude)));
     }
 
     private static Set<TableId> tables(Set<String> ids) {

@@ -15,12 +15,12 @@ import io.genericark.core.state.NodeMode;
 import io.genericark.rehearsal.RehearsalFindings;
 import io.genericark.rehearsal.RehearsedResource;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.Found;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeRehearsals;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.command.common.Unset;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.session.CommandFailure;
@@ -56,7 +56,7 @@ final class VipRepairCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Option(names = "--plan", description = "only show what would happen; exit code 10 if anything would change")
     private boolean plan;
@@ -67,21 +67,21 @@ final class VipRepairCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var look = ark.node().look();
-        var owner = owner(look);
+        var snapshot = ark.node().snapshot();
+        var owner = owner(snapshot);
         var rehearsals = new NodeRehearsals(ark, LONGEST);
         var before = observe(rehearsals, owner);
         if (plan) {
-            print(look, new Repair(tag, owner, before.changes(), before.plan(), problems(before)));
+            print(snapshot, new Repair(tag, owner, before.changes(), before.plan(), problems(before)));
             return (before.changes() == 0 ? Exit.OK : Exit.HAS_CHANGES).code();
         }
         var after = before;
         for (var attempt = 0; after.changes() > 0; attempt++) {
-            requireRepairable(ark.node().look(), owner, attempt);
+            requireRepairable(ark.node().snapshot(), owner, attempt);
             recover(owner);
             after = observe(rehearsals, owner);
         }
-        print(look, new Repair(tag, owner, before.changes(), before.plan(), problems(after)));
+        print(snapshot, new Repair(tag, owner, before.changes(), before.plan(), problems(after)));
         return (problems(after).isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 
@@ -90,13 +90,13 @@ final class VipRepairCommand implements Callable<Integer> {
         return Stream.concat(found.worse().stream(), found.known().stream()).toList();
     }
 
-    private NodeId owner(ClusterSnapshot look) {
-        Plans.requireQuorum(look);
-        var kit = Found.resource(look, tag).kit();
+    private NodeId owner(ClusterSnapshot snapshot) {
+        Plans.requireQuorum(snapshot);
+        var kit = Lookup.resource(snapshot, tag).kit();
         KitCheck.requireAbility(
                 KitCheck.find(ark.node().kitsToUse(kit), kit), Inspection.TRACE.name(), tag, "route a VIP");
-        var owner = look.state().placementOf(tag).owner();
-        if (owner == null || !look.stateOf(tag).inService()) {
+        var owner = snapshot.state().placementOf(tag).owner();
+        if (owner == null || !snapshot.stateOf(tag).inService()) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of("{} is not in service, so there is nothing to repair. Next: ark why {}", tag, tag));
@@ -123,9 +123,10 @@ final class VipRepairCommand implements Callable<Integer> {
         return found.get();
     }
 
-    private void requireRepairable(ClusterSnapshot look, NodeId owner, int attempt) {
-        var resource = Found.resource(look, tag);
-        if (resource.monitoring() != Monitoring.ON || Found.node(look, owner).mode() == NodeMode.MAINTENANCE) {
+    private void requireRepairable(ClusterSnapshot snapshot, NodeId owner, int attempt) {
+        var resource = Lookup.resource(snapshot, tag);
+        if (resource.monitoring() != Monitoring.ON
+                || Lookup.node(snapshot, owner).mode() == NodeMode.MAINTENANCE) {
             throw new CommandFailure(
                     Exit.REFUSED,
                     Message.of(
@@ -166,8 +167,9 @@ final class VipRepairCommand implements Callable<Integer> {
         } while (local != null && local.running().equals(Action.RECOVER.word()));
     }
 
-    private void print(ClusterSnapshot look, Repair repair) {
-        ark.print(() -> text(repair), () -> Json.document("ark.vip-repair/1", look, "repair", repair), repair::plan);
+    private void print(ClusterSnapshot snapshot, Repair repair) {
+        ark.print(
+                () -> text(repair), () -> Json.document("ark.vip-repair/1", snapshot, "repair", repair), repair::plan);
     }
 
     private String text(Repair repair) {

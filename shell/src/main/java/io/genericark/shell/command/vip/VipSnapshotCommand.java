@@ -5,7 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Unset;
+import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -29,7 +29,7 @@ final class VipSnapshotCommand implements Callable<Integer> {
     private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
-    private Tag tag = Unset.TAG;
+    private Tag tag = Placeholders.TAG;
 
     @Parameters(index = "1", paramLabel = "FILE", description = "must not exist yet")
     private Path file = Path.of("");
@@ -43,11 +43,11 @@ final class VipSnapshotCommand implements Callable<Integer> {
         if (Files.exists(file)) {
             throw taken();
         }
-        var look = ark.node().look();
-        write(Inspections.snapshot(ark, look, tag));
+        var snapshot = ark.node().snapshot();
+        write(Inspections.snapshot(ark, snapshot, tag));
         ark.print(
                 () -> "wrote " + file + "\nNext: ark vip plan --from-snapshot " + file + " --to NODE\n",
-                () -> Json.document("ark.vip-snapshot/1", look, "file", file.toString()),
+                () -> Json.document("ark.vip-snapshot/1", snapshot, "file", file.toString()),
                 () -> List.of(file.toString()));
         return Exit.OK.code();
     }

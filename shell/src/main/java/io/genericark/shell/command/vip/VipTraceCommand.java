@@ -6,7 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.crossregion.walk.Dot;
 import io.genericark.crossregion.walk.Mermaid;
 import io.genericark.crossregion.walk.Picture;
-import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.WalkJson;
 import io.genericark.crossregion.walk.WalkText;
 import io.genericark.shell.command.common.Ark;
@@ -60,18 +60,18 @@ final class VipTraceCommand implements Callable<Integer> {
 
     /** Works with every kit that can trace. Its exit code says only whether it could. */
     private int inspection(Tag of) {
-        var look = ark.node().look();
-        var owner = look.state().placementOf(of).owner();
-        var seen = VipOptions.canRehearse(look, of) && owner != null
+        var snapshot = ark.node().snapshot();
+        var owner = snapshot.state().placementOf(of).owner();
+        var seen = VipOptions.canRehearse(snapshot, of) && owner != null
                 ? new Inspected(
                         "OK",
                         "in service on " + owner,
                         joined(options.walks(ark, vips), WalkText::ways).lines().toList(),
                         List.of())
-                : Inspections.ask(ark, look, of, Inspection.TRACE, "trace");
+                : Inspections.ask(ark, snapshot, of, Inspection.TRACE, "trace");
         ark.print(
                 () -> of + ": " + Inspections.textOfTrace(seen),
-                () -> Json.document("ark.inspection/1", look, "inspection", seen),
+                () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
                 () -> List.of(seen.outcome()));
         return seen.outcome().equals("OK") ? Exit.OK.code() : Exit.FAILED.code();
     }
@@ -82,10 +82,10 @@ final class VipTraceCommand implements Callable<Integer> {
                 () -> joined(walks, this::shown),
                 () -> joined(walks, WalkJson::of),
                 () -> walks.stream().map(walk -> walk.vip().toString()).toList());
-        return walks.stream().allMatch(Walk::isGood) ? Exit.OK.code() : Exit.FAILED.code();
+        return walks.stream().allMatch(ReachabilityCheck::isGood) ? Exit.OK.code() : Exit.FAILED.code();
     }
 
-    private String shown(Walk walk) {
+    private String shown(ReachabilityCheck walk) {
         return switch (drawing) {
             case null -> WalkText.ways(walk);
             case MERMAID -> Mermaid.of(Picture.of(walk));
@@ -93,7 +93,7 @@ final class VipTraceCommand implements Callable<Integer> {
         };
     }
 
-    private static String joined(List<Walk> walks, Function<Walk, String> text) {
+    private static String joined(List<ReachabilityCheck> walks, Function<ReachabilityCheck, String> text) {
         return walks.stream().map(text).collect(Collectors.joining("\n"));
     }
 }

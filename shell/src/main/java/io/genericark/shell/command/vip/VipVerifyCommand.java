@@ -1,6 +1,6 @@
 package io.genericark.shell.command.vip;
 
-import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.WalkJson;
 import io.genericark.crossregion.walk.WalkText;
 import io.genericark.shell.command.common.Ark;
@@ -37,13 +37,13 @@ final class VipVerifyCommand implements Callable<Integer> {
                 () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
                 () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),
                 () -> wrongTables(walks));
-        return walks.stream().allMatch(Walk::isGood) ? Exit.OK.code() : Exit.FAILED.code();
+        return walks.stream().allMatch(ReachabilityCheck::isGood) ? Exit.OK.code() : Exit.FAILED.code();
     }
 
-    private static List<String> wrongTables(List<Walk> walks) {
+    private static List<String> wrongTables(List<ReachabilityCheck> walks) {
         return walks.stream()
                 .flatMap(walk -> walk.ways().stream())
-                .flatMap(way -> way.wrong().stream())
+                .flatMap(path -> path.wrong().stream())
                 .map(Object::toString)
                 .distinct()
                 .sorted()

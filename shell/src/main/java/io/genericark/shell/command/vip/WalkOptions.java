@@ -4,7 +4,7 @@ import io.genericark.aws.CidrBlock;
 import io.genericark.core.Message;
 import io.genericark.crossregion.topology.PortRange;
 import io.genericark.crossregion.walk.Clients;
-import io.genericark.crossregion.walk.Walk;
+import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -40,7 +40,7 @@ public final class WalkOptions {
     }
 
     /** One for each VIP. */
-    public List<Walk> walks(Ark ark, VipOptions vips) {
+    public List<ReachabilityCheck> walks(Ark ark, VipOptions vips) {
         var blocks = parsed("--from", sources.stream().filter(WalkOptions::isAddress), CidrBlock::parse);
         var given = parsed("--port", ports.stream(), PortRange::ofService);
         var rehearsal = vips.rehearsal(ark);
@@ -50,7 +50,7 @@ public final class WalkOptions {
         var names = sources.stream().filter(source -> !isAddress(source)).toList();
         var known = walks.stream()
                 .flatMap(walk -> walk.ways().stream())
-                .flatMap(way -> way.source().names().stream())
+                .flatMap(path -> path.source().names().stream())
                 .collect(Collectors.toSet());
         for (var name : names) {
             if (!known.contains(name)) {

@@ -40,7 +40,7 @@ class DefinitionFileTest {
                 text,
                 "cluster.ark",
                 new ClusterSnapshot(state, report, 0),
-                new PaperKits(WITHOUT_KITS, kits),
+                new InMemoryKits(WITHOUT_KITS, kits),
                 ArkCommandLine::on);
     }
 

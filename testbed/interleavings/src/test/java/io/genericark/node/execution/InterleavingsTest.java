@@ -115,9 +115,9 @@ public class InterleavingsTest {
 
         @Operation
         public void hear(@Param(name = "small") int incarnation) {
-            var none = Datagram.Greeting.NONE;
+            var none = Datagram.Hello.NONE;
             var build = new Datagram.Build(5, "version " + incarnation);
-            versions.hear(new Datagram.Greeting(
+            versions.hear(new Datagram.Hello(
                     "b", incarnation, 1, none, Datagram.Standing.EMPTY, none, Datagram.Welcome.NONE, none, 0, build));
         }
 

@@ -1,0 +1,67 @@
+package io.genericark.ec2fencing;
+
+import io.genericark.api.KitException;
+import io.genericark.api.ParameterSpec;
+import io.genericark.api.ParameterType;
+import io.genericark.api.Parameters;
+import io.genericark.aws.Endpoints;
+import io.genericark.aws.NodeSettings;
+import io.genericark.aws.ParameterReader;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The parameters of the kit, parsed.
+ *
+ * @param instance the id of the instance to be shut down
+ * @param shutdown whether its operating system may shut down first
+ */
+record Ec2FencingSettings(String instance, Shutdown shutdown, NodeSettings node) {
+
+    /** How the instance is stopped. */
+    enum Shutdown {
+        /** At once, as if its power was cut. */
+        HARD,
+        /** EC2 waits some minutes for its operating system, then stops it anyway. */
+        GRACEFUL
+    }
+
+    static final List<ParameterSpec> SPECS = List.of(
+            ParameterSpec.required(
+                    "instance-id",
+                    ParameterType.TEXT,
+                    "the EC2 instance of the node that is shut down; set it for each node: NODE/instance-id=i-..."),
+            ParameterSpec.optional(
+                    "skip-os-shutdown",
+                    ParameterType.FLAG,
+                    "true",
+                    "true: stop it at once, like a power cut; false: its operating system may shut down first, which can"
+                            + " take minutes"),
+            ParameterSpec.optional(
+                    "region",
+                    ParameterType.TEXT,
+                    ParameterReader.AUTO,
+                    "AWS region of the instance: auto = this one's"),
+            ParameterSpec.optional(
+                    "endpoint", ParameterType.LIST, "custom URL of the EC2 API, or one for each region as REGION=URL"),
+            ParameterSpec.optional("imds", ParameterType.TEXT, "custom URL of the instance metadata service"));
+
+    static Ec2FencingSettings of(Parameters given) throws KitException {
+        return ParameterReader.read(() -> new Ec2FencingSettings(
+                instance(given.text("instance-id")),
+                given.flag("skip-os-shutdown") ? Shutdown.HARD : Shutdown.GRACEFUL,
+                new NodeSettings(
+                        Optional.empty(),
+                        ParameterReader.unlessAuto(given, "region"),
+                        Endpoints.parse("endpoint", given.list("endpoint")),
+                        given.find("imds"))));
+    }
+
+    private static String instance(String text) {
+        if (!text.matches("i-[0-9a-f]+")) {
+            throw new IllegalArgumentException(
+                    "parameter instance-id: \"" + text + "\" is not the id of an instance (i-...)");
+        }
+        return text;
+    }
+}

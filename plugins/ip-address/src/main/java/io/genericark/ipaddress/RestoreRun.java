@@ -1,0 +1,223 @@
+package io.genericark.ipaddress;
+
+import io.genericark.api.KitContext;
+import io.genericark.api.KitException;
+import io.genericark.api.KitException.Kind;
+import io.genericark.ipaddress.Decision.Presence;
+import io.genericark.ipaddress.IpChange.Add;
+import io.genericark.ipaddress.IpChange.TakeOff;
+import io.genericark.ipaddress.IpSettings.Check;
+import io.genericark.ipaddress.ObservedLinks.Ability;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One restore or recover of a virtual address: reads the state, writes what differs and reads again until the address is in use, then
+ * notifies the neighbours. Used once, by one thread.
+ *
+ * <p>Before it adds an IPv4 address, it checks on the network whether another host has it. For IPv6 the kernel does this itself, and
+ * the restore waits for the result. An address that another host has is removed again.
+ */
+final class RestoreRun {
+
+    private static final int ATTEMPTS = 3;
+    private static final Duration REST = Duration.ofMillis(50);
+
+    private final KitContext ctx;
+    private final IpSettings wanted;
+    private final Ip ip;
+    private final NetworkApi api;
+    private ObservedLinks observed = new ObservedLinks(List.of());
+    private boolean added;
+
+    RestoreRun(KitContext ctx, IpSettings wanted, NetworkApi api) {
+        this.ctx = ctx;
+        this.wanted = wanted;
+        this.ip = wanted.virtualIp();
+        this.api = api;
+    }
+
+    void run() throws KitException {
+        Decision now = observeAndPlan();
+        ctx.letGo(api.releaseStep(ip));
+        for (int attempt = 1;
+                now.presence() != Presence.IN_SERVICE || !now.changes().isEmpty();
+                now = observeAndPlan()) {
+            if (now.presence() == Presence.SETTLING) {
+                rest(now.reason());
+            } else if (now.presence() == Presence.DUPLICATE && added) {
+                withdraw(now);
+            } else {
+                write(now, attempt++);
+            }
+        }
+        tellNeighbours();
+    }
+
+    private Decision observeAndPlan() throws KitException {
+        try {
+            observed = api.observe();
+        } catch (KitException e) {
+            throw added ? unseen(e) : e;
+        }
+        Decision decision = IpPlan.of(wanted, observed);
+        if (decision.obstacle().isPresent()) {
+            throw decision.obstacle().get();
+        }
+        return decision;
+    }
+
+    private static KitException unseen(KitException check) {
+        return new KitException(
+                Kind.INDETERMINATE,
+                "the address was added, but this could not be verified",
+                check.what() + ": " + check.why(),
+                check.next(),
+                check);
+    }
+
+    /** Makes all changes. If one may have had no effect, the state is read again and the change retried. */
+    private void write(Decision now, int attempt) throws KitException {
+        if (attempt > ATTEMPTS) {
+            throw new KitException(
+                    Kind.BROKEN,
+                    Placement.what(wanted),
+                    "after " + ATTEMPTS + " attempts, " + now.reason(),
+                    "find out what else changes the addresses of this node");
+        }
+        try {
+            for (IpChange change : now.changes()) {
+                write(change);
+            }
+        } catch (KitException e) {
+            boolean mayPass = e.kind() == Kind.TRANSIENT || e.kind() == Kind.INDETERMINATE;
+            if (!mayPass || attempt == ATTEMPTS || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            ctx.log().info("reading again: {}", e.getMessage());
+            rest(now.reason());
+        }
+    }
+
+    private void write(IpChange change) throws KitException {
+        switch (change) {
+            case Add it -> add(it);
+            case TakeOff it -> takeOff(it);
+        }
+        ctx.log()
+                .info(
+                        "{}: {} ({})",
+                        change.step().target(),
+                        change.step().change(),
+                        change.step().why());
+    }
+
+    private void add(Add change) throws KitException {
+        if (ip.isIpv6()) {
+            readyToTell(change.link());
+        } else if (wanted.duplicateCheck() == Check.ON
+                && observed.holding(ip).isEmpty()
+                && hasNeighbours(change.link())) {
+            Optional<String> holder = api.holder(change.link(), ip);
+            if (holder.isPresent()) {
+                throw held(change.link(), "the host with the hardware address " + holder.get());
+            }
+        }
+        if (isFirstOfSubnet(change)) {
+            ctx.gate().check();
+            warnOf(() -> api.keepOthersOfSubnet(change.link()));
+        }
+        ctx.gate().check();
+        added = true;
+        api.add(change);
+    }
+
+    /** The kernel removes the addresses that are added to the subnet later together with this one, unless told otherwise. */
+    private boolean isFirstOfSubnet(Add change) {
+        return !ip.isIpv6()
+                && change.prefix() < ip.hostPrefix()
+                && observed.link(change.link()).stream()
+                        .flatMap(link -> link.assignments().stream())
+                        .noneMatch(it -> it.prefix() == change.prefix() && ip.isIn(it.ip(), it.prefix()));
+    }
+
+    private boolean hasNeighbours(String link) {
+        return observed.link(link).filter(it -> it.can(Ability.NEIGHBOURS)).isPresent();
+    }
+
+    private void takeOff(TakeOff change) throws KitException {
+        ctx.gate().check();
+        api.takeOff(change);
+    }
+
+    /** The kernel does not use it, but it must not remain and be used by mistake. */
+    private void withdraw(Decision now) throws KitException {
+        for (IpChange change : now.changes()) {
+            if (change instanceof TakeOff it) {
+                takeOff(it);
+            }
+        }
+        throw held(now.changes().getFirst().link(), "another host");
+    }
+
+    private KitException held(String link, String holder) {
+        return new KitException(
+                Kind.DENIED,
+                Placement.what(wanted),
+                holder + " on the network of " + link + " has it already",
+                "remove it there, or choose another address");
+    }
+
+    /** IPv6: the kernel notifies them as soon as it uses the address, if that was enabled before. */
+    private void readyToTell(String link) throws KitException {
+        if (wanted.announcements() > 0 && wanted.duplicateCheck() == Check.ON) {
+            ctx.gate().check();
+            warnOf(() -> api.announceNewAddresses(link));
+        }
+    }
+
+    /** IPv4, also for an address that existed already: the process that added it may have died before the announcement. */
+    private void tellNeighbours() throws KitException {
+        String link = observed.holding(ip).getFirst().name();
+        if (wanted.announcements() > 0 && !ip.isIpv6() && hasNeighbours(link)) {
+            ctx.gate().check();
+            warnOf(() -> api.announce(link, ip, wanted.announcements()));
+        }
+    }
+
+    /** A call whose failure does not keep the address out of service. */
+    private interface Call {
+        void make() throws KitException;
+    }
+
+    private void warnOf(Call call) {
+        try {
+            call.make();
+        } catch (KitException e) {
+            ctx.warn(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void rest(String why) throws KitException {
+        rest(ctx, wanted, why);
+    }
+
+    static boolean mayRest(KitContext ctx) {
+        return ctx.timeLeft().compareTo(REST) > 0;
+    }
+
+    /** Waits a little before the state is read again. */
+    static void rest(KitContext ctx, IpSettings wanted, String why) throws KitException {
+        if (!mayRest(ctx)) {
+            throw new KitException(
+                    Kind.INDETERMINATE, Placement.what(wanted), "the action ran out of time: " + why, "");
+        }
+        try {
+            Thread.sleep(REST);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new KitException(Kind.INDETERMINATE, Placement.what(wanted), "it was cancelled", "", e);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.genericark.route53;
+
+import io.genericark.aws.IpAddress;
+import java.util.List;
+
+/**
+ * The observed state.
+ *
+ * @param zone the id of the hosted zone
+ * @param address the address that the record should have
+ * @param ttlSeconds the TTL that the record should have
+ * @param records all record sets of the name
+ * @param remarks further warnings
+ */
+record ObservedRecords(String zone, IpAddress address, long ttlSeconds, List<RecordSet> records, List<String> remarks) {
+    ObservedRecords {
+        records = List.copyOf(records);
+        remarks = List.copyOf(remarks);
+    }
+}

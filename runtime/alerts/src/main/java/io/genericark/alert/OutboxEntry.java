@@ -1,0 +1,44 @@
+package io.genericark.alert;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * An alert for one destination, as a file of the outbox.
+ *
+ * @param origin which part of the node has put it there
+ */
+public record OutboxEntry(Origin origin, NoticeId notice, String destination) {
+    /** In which they are sent. */
+    public static final Comparator<OutboxEntry> ORDER = Comparator.comparing(OutboxEntry::notice)
+            .thenComparing(OutboxEntry::origin)
+            .thenComparing(OutboxEntry::destination);
+
+    private static final Pattern NAME = Pattern.compile("(cluster|node)_(\\d{1,18}-[0-9a-f]{1,8})_(.+)\\.json");
+
+    /** What the alert is about. */
+    public enum Origin {
+        /** The cluster: only one node sends it. */
+        CLUSTER,
+        /** This node alone. */
+        NODE
+    }
+
+    static Optional<OutboxEntry> of(Path file) {
+        var name = NAME.matcher(String.valueOf(file.getFileName()));
+        return name.matches()
+                ? Optional.of(new OutboxEntry(
+                        "node".equals(name.group(1)) ? Origin.NODE : Origin.CLUSTER,
+                        NoticeId.parse(Objects.requireNonNull(name.group(2))),
+                        Objects.requireNonNull(name.group(3))))
+                : Optional.empty();
+    }
+
+    String fileName() {
+        return origin.name().toLowerCase(Locale.ROOT) + "_" + notice + "_" + destination + ".json";
+    }
+}

@@ -1,0 +1,292 @@
+package io.genericark.node.alert;
+
+import io.genericark.alert.Alert;
+import io.genericark.alert.Destination;
+import io.genericark.alert.NoticeId;
+import io.genericark.alert.Outbox;
+import io.genericark.alert.Outbox.Box;
+import io.genericark.alert.OutboxEntry;
+import io.genericark.alert.OutboxEntry.Origin;
+import io.genericark.alert.ProgressFile;
+import io.genericark.alert.SharedProgress;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.history.AppliedCommand;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.heartbeat.Datagram;
+import io.genericark.heartbeat.PeerNews;
+import io.genericark.node.alert.AlertQueue.Sender;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a node does about alerts, round by round: it derives them from the log, and if it is the one that sends them, puts them into the
+ * outbox. The node that joined first sends, so a node that returns takes nothing over. For one thread; blocks on the disk.
+ */
+public final class AlertMonitor {
+    /** A node that has just joined does not know yet which others can send. */
+    private static final long PEERS_KNOWN_MILLIS = 10_000;
+
+    private static final int FAILURES_TOLERATED = 3;
+
+    private final Self self;
+    private final PeerNews news;
+    private final Sending sending;
+    private final SettingsWatch settings;
+    private final Outbox outbox;
+    private final Incidents incidents = new Incidents();
+    private final NodeWatch quorum;
+    private final NodeWatch reboot;
+    private final AlertQueue ofCluster;
+    private final AlertQueue ofNode;
+    private final ProgressFile progress;
+    private final Map<String, Long> firstSeen = new HashMap<>();
+    private List<Destination> written = List.of();
+    private Stage stage = Stage.NEW;
+    private long joinedMillis;
+    private volatile List<Diagnostic> problems = List.of();
+    private volatile String toldReboot = "";
+
+    /** This node and its files. */
+    public record Self(String cluster, NodeId node, Path alertsFile, Path secretsDir, Path directory) {}
+
+    /** The process that sends. */
+    public interface Sending {
+        boolean isRunning();
+
+        /** Starts it, unless it runs, or has just failed. */
+        void start(long now) throws IOException;
+
+        Optional<Diagnostic> problem();
+    }
+
+    private enum Stage {
+        NEW,
+        /** It can speak for itself. */
+        ALONE,
+        JOINED
+    }
+
+    /** Whether this node may speak for the cluster. */
+    public enum Standing {
+        JOINING,
+        JOINED,
+        /** It has a lease, and so a majority. */
+        WITH_QUORUM
+    }
+
+    /**
+     * The moment of a round.
+     *
+     * @param obstacle why this node has no quorum; empty when it has one, or cannot know
+     * @param reboot why this machine is about to reboot; empty when it is not
+     * @param now of the boot clock
+     */
+    public record Moment(
+            ClusterState state, Standing standing, String obstacle, String reboot, long wallMillis, long now) {}
+
+    public AlertMonitor(Self self, PeerNews news, Sending sending) {
+        this.self = self;
+        this.news = news;
+        this.sending = sending;
+        settings = new SettingsWatch(self.alertsFile(), self.secretsDir());
+        outbox = new Outbox(self.directory());
+        quorum = new NodeWatch(NodeWatch.Topic.QUORUM, self.node().value());
+        reboot = new NodeWatch(NodeWatch.Topic.REBOOT, self.node().value());
+        ofCluster = new AlertQueue(outbox, Origin.CLUSTER, this::signed);
+        ofNode = new AlertQueue(outbox, Origin.NODE, this::signed);
+        progress = new ProgressFile(self.directory());
+        settings.poll(0);
+    }
+
+    private Alert signed(Alert alert) {
+        return alert.from(self.cluster(), self.node().value());
+    }
+
+    /** True when commands are of interest: somebody wants alerts. */
+    public boolean isWanted() {
+        return !settings.destinations().isEmpty();
+    }
+
+    public void apply(AppliedCommand applied, long now) {
+        incidents.apply(applied, now);
+    }
+
+    /** Problems of this machine with alerts. Any thread. */
+    public List<Diagnostic> problems() {
+        return problems;
+    }
+
+    /** Whether everybody who wants to know has been told of the reboot for this reason. Any thread. */
+    public boolean hasTold(String rebootReason) {
+        return toldReboot.equals(rebootReason);
+    }
+
+    public void tick(Moment moment) throws IOException {
+        settings.poll(moment.now());
+        if (!isWanted()) {
+            news.tell("");
+            toldReboot = moment.reboot();
+            problems = settings.problems();
+            return;
+        }
+        if (!settings.destinations().equals(written)) {
+            outbox.write(settings.destinations());
+            written = settings.destinations();
+        }
+        if (stage == Stage.NEW) {
+            continueFormerRun(quorum);
+            continueFormerRun(reboot);
+            stage = Stage.ALONE;
+        }
+        var sender = sending.isRunning() ? Sender.RUNNING : Sender.ENDED;
+        node(moment, sender);
+        if (moment.standing() != Standing.JOINING && isLogKnown(moment.state())) {
+            cluster(moment, sender);
+        }
+        problems = findProblems(moment);
+        if (sender == Sender.ENDED && !incidents.isFailingOver(moment.now()) && isAnyDue(moment.wallMillis())) {
+            sending.start(moment.now());
+        }
+    }
+
+    private void node(Moment moment, Sender sender) throws IOException {
+        quorum.poll(moment.obstacle(), moment.wallMillis(), moment.now());
+        reboot.poll(moment.reboot(), moment.wallMillis(), moment.now());
+        var notices = Stream.concat(quorum.notices().stream(), reboot.notices().stream())
+                .toList();
+        ofNode.tick(settings.destinations(), notices, name -> 0, 0, moment.now(), sender);
+        Predicate<NoticeId> delivered = notice -> ofNode.isDone(notice, settings.destinations());
+        quorum.forget(delivered);
+        reboot.forget(delivered);
+        toldReboot = reboot.isTold(delivered) ? moment.reboot() : "";
+    }
+
+    /** The greetings to others name it. */
+    private boolean isLogKnown(ClusterState state) {
+        return state.nodes().size() == 1 || !news.log().equals(Datagram.Hello.NONE);
+    }
+
+    /** Before the last restart, this node may have told a beginning without its end. */
+    private void continueFormerRun(NodeWatch watch) throws IOException {
+        var letters = new ArrayList<Map.Entry<OutboxEntry, Alert>>();
+        for (var box : List.of(Box.SENT, Box.WAITING)) {
+            for (var entry : outbox.list(box)) {
+                if (entry.origin() == Origin.NODE) {
+                    outbox.read(entry, box).ifPresent(alert -> letters.add(Map.entry(entry, alert)));
+                }
+            }
+        }
+        letters.stream()
+                .filter(each -> each.getValue().kind() == watch.kind())
+                .max(Comparator.comparing(each -> each.getKey().notice()))
+                .filter(last -> last.getValue().state() == Alert.State.BEGUN)
+                .ifPresent(last -> watch.resume(last.getKey().notice(), last.getValue()));
+    }
+
+    private void cluster(Moment moment, Sender sender) throws IOException {
+        var state = moment.state();
+        if (stage != Stage.JOINED) {
+            stage = Stage.JOINED;
+            joinedMillis = moment.now();
+            ofCluster.learn(progress.read(news.log()));
+        }
+        if (incidents.index() == 0) {
+            incidents.resume(state, moment.wallMillis(), moment.now());
+        }
+        settings.destinations().forEach(each -> firstSeen.putIfAbsent(each.name(), incidents.index()));
+        peers().values().forEach(peer -> ofCluster.learn(peer.delivered()));
+        if (moment.standing() == Standing.WITH_QUORUM && isSender(state, moment.now())) {
+            ofCluster.tick(
+                    settings.destinations(),
+                    incidents.notices(moment.now()),
+                    name -> firstSeen.getOrDefault(name, incidents.index()),
+                    incidents.index(),
+                    moment.now(),
+                    sender);
+        } else {
+            ofCluster.leaveToOthers(sender);
+        }
+        incidents.forget(notice -> ofCluster.isDone(notice, settings.destinations()));
+        news.tell(new SharedProgress(SharedProgress.checksum(settings.destinations()), ofCluster.delivered())
+                .text(PeerNews.MAX_BYTES));
+        progress.write(news.log(), ofCluster.delivered());
+    }
+
+    /** What other nodes tell, or told last. */
+    private SortedMap<NodeId, SharedProgress> peers() {
+        var peers = new TreeMap<NodeId, SharedProgress>();
+        news.ofPeers()
+                .forEach((name, told) ->
+                        SharedProgress.parse(told.text()).ifPresent(shared -> peers.put(new NodeId(name), shared)));
+        return peers;
+    }
+
+    private boolean isSender(ClusterState state, long now) {
+        return state.nodes().values().stream()
+                .filter(node -> node.presence() == MembershipState.JOINED)
+                .filter(node ->
+                        node.id().equals(self.node()) || now - joinedMillis < PEERS_KNOWN_MILLIS || canSend(node))
+                .min(Comparator.comparingLong(ClusterNode::joinedAtMillis).thenComparing(ClusterNode::id))
+                .filter(first -> first.id().equals(self.node()))
+                .isPresent();
+    }
+
+    /** An earlier version cannot, and neither can a node without alerts.conf. */
+    private boolean canSend(ClusterNode node) {
+        var told = news.ofPeers().get(node.id().value());
+        return told != null
+                && told.incarnation() == node.incarnation()
+                && !told.text().isEmpty();
+    }
+
+    private boolean isAnyDue(long wallMillis) throws IOException {
+        for (var entry : outbox.list(Box.WAITING)) {
+            if (outbox.attempts(entry.destination()).dueMillis(wallMillis) <= wallMillis) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Diagnostic> findProblems(Moment moment) throws IOException {
+        var found = new ArrayList<>(settings.problems());
+        sending.problem().ifPresent(found::add);
+        var waiting =
+                outbox.list(Box.WAITING).stream().map(OutboxEntry::destination).collect(Collectors.toSet());
+        for (var destination : settings.destinations()) {
+            var attempts = outbox.attempts(destination.name());
+            if (attempts.failures() >= FAILURES_TOLERATED && waiting.contains(destination.name())) {
+                found.add(Diagnostic.warning(
+                        destination.unreached(), attempts.reason(), "ark alert test " + destination.name()));
+            }
+        }
+        var own = SharedProgress.checksum(settings.destinations());
+        var others = peers().entrySet().stream()
+                .filter(peer -> moment.state().nodes().containsKey(peer.getKey())
+                        && canSend(moment.state().nodes().get(peer.getKey())))
+                .filter(peer -> !peer.getValue().settings().equals(own))
+                .map(peer -> peer.getKey().value())
+                .collect(Collectors.joining(" "));
+        if (!others.isEmpty()) {
+            found.add(Diagnostic.warning(
+                    self.alertsFile() + " differs from that of " + others,
+                    "each node uses its own when it is its turn to send",
+                    "copy the right one to all nodes"));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,134 @@
+package io.genericark.node.checks;
+
+import io.genericark.api.Ability;
+import io.genericark.api.DataCheck;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.DataCopy;
+import io.genericark.core.resource.DataState;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterState;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.execution.KitAnswers;
+import io.genericark.node.execution.KitDiagnostics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Has the kits of this node's services check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
+public record DataMonitor(NodeId self, Outside outside) {
+    public static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    /** What this needs of the node. */
+    interface Outside {
+        ClusterState state();
+
+        List<KitInfo> kits();
+
+        CompletableFuture<FromHost.Finished> check(Resource resource, Map<String, String> parameters);
+
+        /** Proposes the command, without a guarantee that it reaches the log. */
+        void propose(Command command);
+
+        /** All checks that fail at the moment. */
+        void report(List<Diagnostic> problems);
+    }
+
+    /** Why the other copies may not be marked as outdated: without a check, they would stay so for good. */
+    public static Optional<String> refusal(ClusterState state, List<KitInfo> kits, Command.OutdateData command) {
+        var resource = state.resources().get(command.tag());
+        return resource == null || state.data().containsKey(resource.tag()) || isChecked(resource, kits)
+                ? Optional.empty()
+                : Optional.of("the kit of " + resource.tag()
+                        + " has no dataCheck, so its copies would stay outdated for good;"
+                        + " nothing was done. Next: name the resource of the replicated storage: ark resource list");
+    }
+
+    private static boolean isChecked(Resource resource, List<KitInfo> kits) {
+        var name = KitCompatibility.bare(resource.kit());
+        return kits.stream()
+                .anyMatch(kit ->
+                        kit.descriptor().name().equals(name) && kit.abilities().contains(Ability.DATA_CHECK));
+    }
+
+    public void tick() throws InterruptedException {
+        var state = outside.state();
+        var kits = outside.kits();
+        var problems = new ArrayList<Diagnostic>();
+        for (var resource : state.resources().values()) {
+            if (isServed(state, resource) && isChecked(resource, kits)) {
+                check(state, resource)
+                        .map(why -> Diagnostic.warning(
+                                "the copies of " + resource.tag() + " cannot be checked",
+                                KitDiagnostics.cut(why),
+                                "ark data status"))
+                        .ifPresent(problems::add);
+            }
+        }
+        outside.report(problems);
+    }
+
+    private boolean isServed(ClusterState state, Resource resource) {
+        var placement = state.placementOf(resource.tag());
+        return placement.phase() == Phase.PLACED
+                && self.equals(placement.owner())
+                && state.statusOf(resource.tag(), self).state().inService();
+    }
+
+    /**
+     * Returns why the check failed, if it did.
+     *
+     * @param before read before the check begins, so that a report is ignored if a copy was outdated in the meantime
+     */
+    private Optional<String> check(ClusterState before, Resource resource) throws InterruptedException {
+        var placement = before.placementOf(resource.tag());
+        var timeoutMillis = 2 * resource.policy().timeoutMillis(Action.QUICK_CHECK); // it may wait for a quickCheck
+        var finished = KitAnswers.await(outside.check(resource, placement.parametersOn(self, resource)), timeoutMillis);
+        if (finished.outcome() != Outcome.OK) {
+            return finished.outcome() == Outcome.CANCELLED ? Optional.empty() : Optional.of(finished.reason());
+        }
+        var known = before.dataOf(resource.tag());
+        var copies = copies(resource, finished.copies());
+        if (known.isNews(copies)) {
+            outside.propose(new Command.ReportData(
+                    self, placement.incarnation(), placement.epoch(), resource.tag(), known.version(), copies));
+        }
+        return Optional.empty();
+    }
+
+    /** A kit does not know which nodes its resource is extended to. */
+    private static SortedMap<NodeId, DataCopy> copies(Resource resource, List<DataCheck.Copy> reported) {
+        var copies = new TreeMap<NodeId, DataCopy>();
+        for (var node : resource.priorities().keySet()) {
+            reported.stream()
+                    .filter(copy -> copy.node().equals(node.value()))
+                    .forEach(copy -> copies.put(
+                            node,
+                            new DataCopy(
+                                    state(copy.state()),
+                                    KitDiagnostics.cut(copy.why()),
+                                    KitDiagnostics.cut(copy.next()))));
+        }
+        return copies;
+    }
+
+    private static DataState state(DataCheck.State state) {
+        return switch (state) {
+            case CURRENT -> DataState.CURRENT;
+            case OUTDATED -> DataState.OUTDATED;
+            case INCONSISTENT -> DataState.INCONSISTENT;
+            case SPLIT_BRAIN -> DataState.SPLIT_BRAIN;
+        };
+    }
+}

@@ -1,0 +1,137 @@
+package io.genericark.node.checks;
+
+import io.genericark.api.Preflight;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.FencingSettings;
+import io.genericark.core.state.NodeRole;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.execution.KitAnswers;
+import io.genericark.node.execution.KitDiagnostics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has the fencing kit check whether this node could shut each other node down, and reports what it finds to the cluster: at once after a
+ * change of the settings, and then from time to time. Changes nothing. For one thread; blocks as long as the kit does.
+ */
+public final class FencingMonitor {
+    static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
+
+    /** A problem is checked again sooner, so that it disappears soon after it is fixed. */
+    private static final Duration AGAIN = Duration.ofMinutes(5);
+
+    private final NodeId self;
+    private final Duration interval;
+    private final Outside outside;
+    private final LongSupplier nanoTime;
+    private @Nullable Done done;
+
+    /** What this needs of the node. */
+    interface Outside {
+        ClusterState state();
+
+        /** Has the kit check whether this node could shut another one down. */
+        CompletableFuture<FromHost.Finished> check(FencingSettings settings, NodeId target);
+
+        /** Proposes the command, without a guarantee that it reaches the log. */
+        void propose(Command command);
+    }
+
+    private record Done(FencingSettings settings, List<NodeId> targets, long dueNanos, List<Diagnostic> problems) {}
+
+    public FencingMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+        this.self = self;
+        this.interval = interval;
+        this.outside = outside;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Checks if that is due, and reports what the cluster does not know yet. */
+    public void tick() throws InterruptedException {
+        var state = outside.state();
+        var fencing = state.fencing();
+        var own = state.nodes().get(self);
+        if (fencing == null || own == null || !own.presence().mayAct() || own.role() != NodeRole.VOTER) {
+            return;
+        }
+        var targets = state.nodes().values().stream()
+                .filter(n -> n.role() == NodeRole.VOTER)
+                .map(n -> n.id())
+                .toList();
+        var last = done;
+        if (last == null
+                || !last.settings().equals(fencing.settings())
+                || !last.targets().equals(targets)
+                || nanoTime.getAsLong() - last.dueNanos() >= 0) {
+            last = check(fencing.settings(), targets);
+            done = last;
+        }
+        var known = fencing.check(own);
+        if (known == null || !known.problems().equals(last.problems())) {
+            outside.propose(new Command.ReportFencing(self, own.incarnation(), last.problems()));
+        }
+    }
+
+    private Done check(FencingSettings settings, List<NodeId> targets) throws InterruptedException {
+        var problems = new ArrayList<Diagnostic>();
+        for (var target : targets) {
+            problems.addAll(check(settings, target));
+        }
+        var next = problems.isEmpty() || interval.compareTo(AGAIN) < 0 ? interval : AGAIN;
+        return new Done(settings, targets, nanoTime.getAsLong() + next.toNanos(), List.copyOf(problems));
+    }
+
+    private List<Diagnostic> check(FencingSettings settings, NodeId target) throws InterruptedException {
+        var finished = KitAnswers.await(outside.check(settings, target), CHECK_TIMEOUT.toMillis());
+        return finished.outcome() == Outcome.OK
+                ? finished.findings().stream()
+                        .filter(f -> f.severity() != Preflight.Severity.OK)
+                        .map(f -> problem(severity(f), target, f.what() + ": " + f.why(), f.next()))
+                        .toList()
+                : List.of(problem(severity(finished.outcome()), target, finished.reason(), ""));
+    }
+
+    private static Severity severity(Preflight.Finding finding) {
+        return switch (finding.severity()) {
+            case OK, UNKNOWN -> Severity.INFO;
+            case WARNING -> Severity.WARNING;
+            case ERROR -> Severity.ERROR;
+        };
+    }
+
+    /** Only a refusal shows that it would fail; anything else leaves that open. */
+    private static Severity severity(Outcome outcome) {
+        return switch (outcome) {
+            case DENIED, BROKEN, NOT_STARTED -> Severity.ERROR;
+            case OK,
+                    HEALTHY,
+                    DRIFTED,
+                    FAILED,
+                    UNKNOWN,
+                    UNANSWERED,
+                    TRANSIENT,
+                    INDETERMINATE,
+                    TIMED_OUT,
+                    CANCELLED,
+                    UNSUPPORTED -> Severity.INFO;
+        };
+    }
+
+    private Diagnostic problem(Severity severity, NodeId target, String why, String next) {
+        var what = severity == Severity.INFO
+                ? "it is not known whether " + self + " could shut " + target + " down"
+                : severity == Severity.ERROR
+                        ? self + " could not shut " + target + " down"
+                        : self + " could shut " + target + " down, with a warning";
+        return new Diagnostic(severity, what, KitDiagnostics.cut(why), KitDiagnostics.cut(next));
+    }
+}

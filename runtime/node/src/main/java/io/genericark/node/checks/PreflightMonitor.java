@@ -1,0 +1,205 @@
+package io.genericark.node.checks;
+
+import io.genericark.admin.AdminReply.Examination;
+import io.genericark.api.Ability;
+import io.genericark.api.Preflight;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterState;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.execution.KitAnswers;
+import io.genericark.node.execution.KitDiagnostics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Has the kits check, one resource after the other, what a restore needs on this node, and reports problems to the cluster, so that they
+ * are known long before a failover. Changes nothing that is in service; what could not be checked is reported only on request.
+ *
+ * <p>The schedule covers resources of AWS kits and those without dependencies: what other kits check may exist only while their children
+ * are in service. Resources of adapted kits are checked on demand only. Thread-safe; blocks as long as the kits do.
+ */
+public final class PreflightMonitor {
+    /** A problem is checked again sooner, so that it disappears soon after it is fixed. */
+    private static final Duration AGAIN = Duration.ofMinutes(5);
+
+    private static final int PROBLEMS_KEPT = 10;
+
+    private final NodeId self;
+    private final Duration interval;
+    private final Outside outside;
+    private final LongSupplier nanoTime;
+    private final Map<Tag, Done> done = new HashMap<>();
+
+    /** What this needs of the node. */
+    interface Outside {
+        ClusterState state();
+
+        /** The kits that this node has now. */
+        List<KitInfo> kits();
+
+        /** Runs the preflight of the resource's kit on this node. */
+        CompletableFuture<FromHost.Finished> preflight(Resource resource);
+
+        /** Proposes the command, without a guarantee that it reaches the log. */
+        void propose(Command command);
+    }
+
+    /** The last preflight of a resource: when the next one is due, and what was found. */
+    private record Done(Resource of, long dueNanos, List<Diagnostic> problems, boolean known) {}
+
+    public PreflightMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+        this.self = self;
+        this.interval = interval;
+        this.outside = outside;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Runs the preflights that are due, and reports what the cluster does not know yet. */
+    public void tick() throws InterruptedException {
+        var kits = kits();
+        for (var resource : own(r -> isScheduled(r, kits) && isDue(r))) {
+            examine(resource);
+        }
+        tell();
+    }
+
+    /** Runs the preflights of these resources now, each within its timeout. */
+    public List<Examination> now(Predicate<Resource> which) throws InterruptedException {
+        var all = new ArrayList<Examination>();
+        for (var resource : own(which)) {
+            var examination = examine(resource);
+            if (!examination.outcome().equals(Outcome.UNSUPPORTED.name())) {
+                all.add(examination);
+            }
+        }
+        tell();
+        return all;
+    }
+
+    /** Whether the kit of the resource uses AWS. */
+    public boolean usesAws(Resource resource) {
+        return usesAws(resource, kits());
+    }
+
+    private List<Resource> own(Predicate<Resource> which) {
+        return outside.state().resources().values().stream()
+                .filter(r -> r.priorities().containsKey(self))
+                .filter(which)
+                .toList();
+    }
+
+    private Map<String, KitInfo> kits() {
+        var byName = new TreeMap<String, KitInfo>();
+        outside.kits().forEach(k -> byName.put(k.descriptor().name(), k));
+        return byName;
+    }
+
+    private static boolean usesAws(Resource resource, Map<String, KitInfo> kits) {
+        var kit = kits.get(KitCompatibility.bare(resource.kit()));
+        return kit != null && !kit.policy().isEmpty();
+    }
+
+    private boolean isScheduled(Resource resource, Map<String, KitInfo> kits) {
+        var kit = kits.get(KitCompatibility.bare(resource.kit()));
+        return kit != null
+                && kit.abilities().contains(Ability.PREFLIGHT)
+                && (!kit.policy().isEmpty()
+                        || outside.state().dependencies().stream()
+                                .noneMatch(d -> d.parent().equals(resource.tag())));
+    }
+
+    private synchronized boolean isDue(Resource resource) {
+        var before = done.get(resource.tag());
+        return before == null || !isSame(before.of(), resource) || nanoTime.getAsLong() - before.dueNanos() >= 0;
+    }
+
+    /** Whether only the goal or the monitoring has changed, which does not affect a preflight. */
+    private static boolean isSame(Resource one, Resource other) {
+        return one.with(other.goal()).with(other.monitoring()).equals(other);
+    }
+
+    private Examination examine(Resource resource) throws InterruptedException {
+        var finished =
+                KitAnswers.await(outside.preflight(resource), resource.policy().timeoutMillis(Action.QUICK_CHECK));
+        var examination = new Examination(
+                resource.tag(), resource.kit(), finished.outcome().name(), finished.reason(), finished.findings());
+        remember(resource, examination);
+        return examination;
+    }
+
+    /** Keeps the last known result of whatever could not be checked this time. */
+    private synchronized void remember(Resource resource, Examination examination) {
+        var outcome = Outcome.valueOf(examination.outcome());
+        var unknown = examination.findings().stream()
+                .filter(f -> f.severity() == Preflight.Severity.UNKNOWN)
+                .map(Preflight.Finding::what)
+                .toList();
+        var problems = new ArrayList<>(problems(examination));
+        outside.state().preflights().of(resource.tag(), self).stream()
+                .filter(p -> unknown.contains(p.what()))
+                .forEach(problems::add);
+        var isOver = outcome == Outcome.UNSUPPORTED
+                || (outcome == Outcome.OK
+                        && unknown.size() < examination.findings().size());
+        var known = isOver || !problems.isEmpty();
+        var sooner = !known || !problems.isEmpty() || !unknown.isEmpty();
+        var next = sooner && interval.compareTo(AGAIN) > 0 ? AGAIN : interval;
+        done.put(resource.tag(), new Done(resource, nanoTime.getAsLong() + next.toNanos(), problems, known));
+    }
+
+    /**
+     * The problems of one preflight. A preflight that was stopped, or met a temporary error, says nothing about the
+     * resource.
+     */
+    private static List<Diagnostic> problems(Examination examination) {
+        return switch (Outcome.valueOf(examination.outcome())) {
+            case OK ->
+                KitDiagnostics.problems(examination.findings())
+                        .limit(PROBLEMS_KEPT)
+                        .map(KitDiagnostics::cut)
+                        .toList();
+            case DENIED, BROKEN, NOT_STARTED ->
+                List.of(Diagnostic.error("its preflight failed", KitDiagnostics.cut(examination.reason()), ""));
+            case HEALTHY,
+                    DRIFTED,
+                    FAILED,
+                    UNKNOWN,
+                    UNANSWERED,
+                    TRANSIENT,
+                    INDETERMINATE,
+                    TIMED_OUT,
+                    CANCELLED,
+                    UNSUPPORTED -> List.of();
+        };
+    }
+
+    /** Reports results that differ from the cluster's state, so that a lost report is repeated. */
+    private synchronized void tell() {
+        var state = outside.state();
+        done.keySet().retainAll(state.resources().keySet());
+        var node = state.nodes().get(self);
+        if (node == null || !node.presence().mayAct()) {
+            return;
+        }
+        done.forEach((tag, last) -> {
+            if (last.known() && state.preflights().isNews(tag, self, last.problems())) {
+                outside.propose(new Command.ReportPreflight(self, node.incarnation(), tag, last.problems()));
+            }
+        });
+    }
+}

@@ -1,0 +1,186 @@
+package io.genericark.node.checks;
+
+import io.genericark.api.Ability;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeMode;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.execution.KitDiagnostics;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+
+/**
+ * Has the kits check whether resources run on this node that it does not own: a unit that systemd started at boot, or a file system that
+ * was mounted by hand. Reports each with the command that stops it, and changes nothing. Kits that use AWS are skipped.
+ *
+ * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node. For one thread;
+ * blocks as long as the kits do.
+ */
+public final class StandbyMonitor {
+    /** This long after a placement has changed, its release or restore is done. */
+    private static final Duration SETTLED = Duration.ofSeconds(10);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final NodeId self;
+    private final Duration interval;
+    private final Outside outside;
+    private final LongSupplier nanoTime;
+    private final Map<Tag, Placed> placed = new HashMap<>();
+    private final Map<Tag, Checked> checked = new HashMap<>();
+
+    /** What this needs of the node. */
+    interface Outside {
+        ClusterState state();
+
+        /** The kits that this node has now, except those that are made on demand. */
+        List<KitInfo> kits();
+
+        /** Has the kit of the resource check this node. */
+        CompletableFuture<FromHost.Finished> check(Resource resource);
+
+        /** Replaces what the cluster knows. */
+        void report(List<Diagnostic> problems);
+    }
+
+    /** Where a hierarchy is, and since when this node has seen it there. */
+    private record Placed(Placement at, long sinceNanos) {}
+
+    private record Checked(long dueNanos, List<Diagnostic> problems) {}
+
+    public StandbyMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+        this.self = self;
+        this.interval = interval;
+        this.outside = outside;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Checks what is due, and reports what is known. */
+    public void tick() throws InterruptedException {
+        var state = outside.state();
+        observe(state);
+        for (var resource : state.resources().values()) {
+            var now = outside.state();
+            if (!isReceiving(now) && isStandby(now, resource) && isDue(resource.tag()) && isLocal(resource)) {
+                check(resource);
+            }
+        }
+        report();
+    }
+
+    private void observe(ClusterState state) {
+        placed.keySet().retainAll(state.resources().keySet());
+        for (var tag : state.resources().keySet()) {
+            var now = state.placementOf(tag);
+            var before = placed.get(tag);
+            if (before == null || !isSame(before.at(), now)) {
+                placed.put(tag, new Placed(now, nanoTime.getAsLong()));
+            }
+        }
+    }
+
+    private static boolean isSame(Placement one, Placement other) {
+        return one.epoch() == other.epoch() && one.phase() == other.phase();
+    }
+
+    /** Whether the resource should not run here, and has not been moving for a while. */
+    private boolean isStandby(ClusterState state, Resource resource) {
+        var node = state.nodes().get(self);
+        var placement = state.placementOf(resource.tag());
+        return node != null
+                && node.presence().mayAct()
+                && node.mode() != NodeMode.MAINTENANCE
+                && resource.monitoring() == Monitoring.ON
+                && resource.priorities().containsKey(self)
+                && !self.equals(placement.owner())
+                && isSettled(resource.tag(), placement);
+    }
+
+    /** Whether a hierarchy has just moved to this node: checks must not slow down its restore. */
+    private boolean isReceiving(ClusterState state) {
+        return state.resources().keySet().stream()
+                .anyMatch(
+                        tag -> self.equals(state.placementOf(tag).owner()) && !isSettled(tag, state.placementOf(tag)));
+    }
+
+    private boolean isSettled(Tag tag, Placement now) {
+        var seen = placed.get(tag);
+        return seen != null && isSame(seen.at(), now) && nanoTime.getAsLong() - seen.sinceNanos() >= SETTLED.toNanos();
+    }
+
+    private boolean isDue(Tag tag) {
+        var last = checked.get(tag);
+        return last == null || nanoTime.getAsLong() - last.dueNanos() >= 0;
+    }
+
+    /** Whether the kit can check without AWS. Kits that are made on demand decide that themselves. */
+    private boolean isLocal(Resource resource) {
+        var name = KitCompatibility.bare(resource.kit());
+        return name.indexOf(':') >= 0
+                || outside.kits().stream()
+                        .filter(kit -> kit.descriptor().name().equals(name))
+                        .anyMatch(
+                                kit -> kit.policy().isEmpty() && kit.abilities().contains(Ability.STANDBY_CHECK));
+    }
+
+    private void check(Resource resource) throws InterruptedException {
+        var problems =
+                checked.getOrDefault(resource.tag(), new Checked(0, List.of())).problems();
+        try {
+            var finished = outside.check(resource)
+                    .get(resource.policy().checkTimeoutMillis() + PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            if (finished.outcome() == Outcome.OK) {
+                problems = KitDiagnostics.problems(finished.findings())
+                        .map(found -> problem(resource.tag(), found))
+                        .toList();
+            }
+        } catch (TimeoutException | ExecutionException e) {
+            // keep the last known result
+        }
+        checked.put(resource.tag(), new Checked(nanoTime.getAsLong() + pause(resource.tag()), problems));
+    }
+
+    /** Varies by node and resource, so that they do not all check at once. */
+    private long pause(Tag tag) {
+        return interval.toNanos() / 100 * (90 + Math.floorMod((self + "/" + tag).hashCode(), 20));
+    }
+
+    private Diagnostic problem(Tag tag, Diagnostic found) {
+        var owner = outside.state().placementOf(tag).owner();
+        return new Diagnostic(
+                found.severity(),
+                tag + (found.severity() == Severity.ERROR ? " runs" : " may start by itself") + ", although "
+                        + (owner == null ? "it is not in service on any node" : owner + " owns it"),
+                found.why().isEmpty() ? found.what() : found.what() + ", " + found.why(),
+                found.next().isEmpty() ? "" : "on " + self + ": " + found.next());
+    }
+
+    /** Reports all results, and drops those from before a move. */
+    private void report() {
+        var state = outside.state();
+        checked.keySet().removeIf(tag -> {
+            var resource = state.resources().get(tag);
+            return resource == null || !isStandby(state, resource);
+        });
+        outside.report(checked.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(each -> each.getValue().problems().stream())
+                .toList());
+    }
+}

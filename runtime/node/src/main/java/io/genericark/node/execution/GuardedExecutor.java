@@ -1,0 +1,396 @@
+package io.genericark.node.execution;
+
+import io.genericark.admin.NodeReport;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.FencingOrder;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.guard.Guard;
+import io.genericark.guard.GuardListener;
+import io.genericark.guard.GuardSettings;
+import io.genericark.guard.LastWill;
+import io.genericark.guard.ReleaseOutcome;
+import io.genericark.guard.ReleaseReport;
+import io.genericark.kitclient.KitHostLaunch;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.process.Boottime;
+import io.genericark.process.ControlGroups;
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
+import io.genericark.release.Release;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The node's two children: the guard, which enforces the lease, and the kit-host ({@link KitHosts}), which runs the kits.
+ *
+ * <p>Orders come from the node's thread and answers from threads of the children; both only take the lock for a moment.
+ * Either child is replaced when it ends; while the guard is being replaced, the node runs no resources.
+ */
+public final class GuardedExecutor implements NodeExecutor {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedExecutor.class);
+
+    private static final long CONFIRMED_WITHIN_SECONDS = 5;
+
+    private final Consumer<Diagnostic> notices;
+    private final LongConsumer guardWasLate;
+    private final RestartPauses pauses = new RestartPauses();
+    private GuardSettings guardSettings;
+    private long guardStarted = Boottime.nanos();
+    private final Consumer<NodeEvent> events;
+    private final KitHosts kitHosts;
+    private final ServiceWatcher watcher;
+    private final FencingAttempts fencing;
+    private final LeaseRecord leaseRecord = new LeaseRecord();
+    private final UnfinishedRelease unfinished = new UnfinishedRelease();
+    private final LeftRunningFile leftRunningFile;
+    /** Completes when the guard lets everything run without a lease; null while it does not have to. */
+    private @Nullable CompletableFuture<Boolean> left;
+
+    private long leftFrom;
+    private LastWill will = LastWill.NONE;
+    private volatile @Nullable Guard guard;
+    private volatile String guardState = "starting";
+    private long releaseNumber;
+    private boolean lettingGo;
+    private boolean closed;
+
+    public GuardedExecutor(
+            GuardSettings guardSettings,
+            KitHostLaunch launch,
+            Consumer<NodeEvent> events,
+            Consumer<FromHost.Ready> onKits,
+            Consumer<Diagnostic> notices,
+            LongConsumer guardWasLate)
+            throws IOException {
+        this.leftRunningFile = new LeftRunningFile(guardSettings.releaseDirectory());
+        this.notices = notices;
+        this.guardWasLate = guardWasLate;
+        this.guardSettings = guardSettings;
+        this.events = events;
+        this.watcher = new ServiceWatcher(
+                tag -> MarkedProcesses.roots(Set.of(launch.guard(), new ProcessMarker(Release.TAG, tag.value()))),
+                events);
+        this.kitHosts = new KitHosts(
+                launch, Guard.withoutNode(guardSettings), this::armedUntil, events.andThen(watcher::observe), onKits);
+        this.fencing = new FencingAttempts(kitHosts, events);
+        ControlGroups.removeAbandoned();
+        this.guard = Guard.start(guardSettings, new FromGuard());
+        leftRunningFile.read().ifPresent(this::leaveRunning);
+    }
+
+    @Override
+    public synchronized OptionalLong leftRunningFrom() {
+        return left == null ? OptionalLong.empty() : OptionalLong.of(leftFrom);
+    }
+
+    private long armedUntil() {
+        var there = guard;
+        return there == null ? Long.MIN_VALUE : there.armedUntilNanos();
+    }
+
+    @Override
+    public KitHosts kitHosts() {
+        return kitHosts;
+    }
+
+    @Override
+    public NodeReport.Renewals renewals() {
+        return leaseRecord.report();
+    }
+
+    @Override
+    public List<Diagnostic> problems() {
+        return unfinished.problems();
+    }
+
+    @Override
+    public String guardState() {
+        return guardState;
+    }
+
+    @Override
+    public synchronized void timing(Timing timing, long longestCallMillis) {
+        kitHosts.longestCall(longestCallMillis);
+        if (guardSettings.fenceMillis() != timing.fenceMillis()
+                || guardSettings.answerMillis() != timing.leaseMillis()) {
+            guardSettings = guardSettings.with(timing.fenceMillis(), timing.leaseMillis());
+            kitHosts.whenOrphaned(Guard.withoutNode(guardSettings));
+            if (guard != null) {
+                guard.timing(timing.fenceMillis(), timing.leaseMillis());
+            }
+        }
+    }
+
+    @Override
+    public synchronized void leaveWill(LastWill newest) {
+        if (guard != null && !newest.equals(will)) {
+            guard.leaveWill(newest);
+        }
+        will = newest;
+    }
+
+    // ---- orders of the node's thread ------------------------------------------------------------------------------
+
+    @Override
+    public void start(ActionOrder order) {
+        watcher.starting(order);
+        kitHosts.start(order);
+    }
+
+    @Override
+    public boolean isGuarded() {
+        return armedUntil() > Boottime.nanos();
+    }
+
+    /** Without a kit-host: nothing has to act, and its services are processes of their own. */
+    @Override
+    public synchronized void leaveRunning(long index) {
+        if (left == null) {
+            left = new CompletableFuture<>();
+            leftFrom = index;
+            kitHosts.end();
+            if (guard != null) {
+                guard.leaveRunning();
+            }
+        }
+    }
+
+    /** From now on the end of this process is the end of what runs here. */
+    private void protect() {
+        if (left != null) {
+            left = null;
+            leftRunningFile.delete();
+        }
+    }
+
+    @Override
+    public synchronized void leaseUntil(long bootNanos) {
+        if (closed) {
+            return;
+        }
+        if (left != null) {
+            protect();
+            kitHosts.start();
+        }
+        leaseRecord.renewed(Boottime.nanos(), bootNanos);
+        if (guard != null) {
+            guard.extendLease(bootNanos);
+        }
+        kitHosts.leaseUntil(bootNanos);
+    }
+
+    @Override
+    public synchronized void releaseAll(long number, String why) {
+        protect();
+        releaseNumber = number;
+        lettingGo = true;
+        watcher.reset();
+        kitHosts.end();
+        if (guard != null) {
+            guard.releaseAll(number);
+        }
+    }
+
+    @Override
+    public void replaceKitHost(String why) {
+        kitHosts.replace(why);
+    }
+
+    @Override
+    public synchronized void forceRemove(Tag tag, String why) {
+        LOG.error("taking {} out of service by force: {}", tag, why);
+        if (guard != null) {
+            guard.removeTag(tag.value());
+        }
+    }
+
+    @Override
+    public synchronized void forgetRelease(Tag tag) {
+        LOG.warn("an operator has confirmed that {} does not run here; discarding its release steps", tag);
+        if (guard != null) {
+            guard.forgetTag(tag.value());
+        }
+    }
+
+    @Override
+    public void fence(List<FencingOrder> orders) {
+        fencing.keepTo(orders);
+    }
+
+    @Override
+    public void close() {
+        awaitLeftRunning();
+        synchronized (this) {
+            closed = true;
+            watcher.close();
+            kitHosts.end();
+            if (guard != null) {
+                guard.close();
+            }
+        }
+    }
+
+    private void awaitLeftRunning() {
+        CompletableFuture<Boolean> confirmed;
+        synchronized (this) {
+            confirmed = left;
+        }
+        try {
+            if (confirmed != null) {
+                confirmed.get(CONFIRMED_WITHIN_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.warn("the guard has not confirmed that it leaves the services running; it may stop them");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void leftRunning() {
+        if (left != null) {
+            leftRunningFile.write(leftFrom);
+            left.complete(true);
+        }
+    }
+
+    // ---- the guard ------------------------------------------------------------------------------------------------
+
+    /** Waits longer each time, so that a guard that keeps failing at its start does not load the machine. */
+    private void startGuardAgain() {
+        var pause = pauses.after(Boottime.nanos() - guardStarted);
+        if (pause == 0) {
+            startGuard();
+        } else {
+            guardState = guardState + "; restarting in " + pause + " ms";
+            CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS).execute(this::startGuard);
+        }
+    }
+
+    private synchronized void startGuard() {
+        if (closed || guard != null) {
+            return;
+        }
+        guardStarted = Boottime.nanos();
+        try {
+            guard = Guard.start(guardSettings, new FromGuard());
+            guard.leaveWill(will);
+            if (lettingGo) {
+                guard.releaseAll(releaseNumber);
+            }
+        } catch (IOException e) {
+            guardState = "failed to start: " + e.getMessage();
+            LOG.error("The guard failed to start ({}); this node runs no resources until it does.", e.getMessage());
+            startGuardAgain();
+        }
+    }
+
+    private synchronized void releaseDone(ReleaseReport report) {
+        var result = switch (report.outcome()) {
+            case ReleaseOutcome.Done() -> ActionResult.OK;
+            case ReleaseOutcome.Left left -> ActionResult.of(ActionResult.Outcome.FAILED, left.what());
+        };
+        LOG.info("release took {} ms: {}", report.tookMillis(), report.cause().words());
+        if (report.cause() != ReleaseReport.Cause.ASKED) {
+            return; // the node was notified when it began, and sends its own request
+        }
+        if (report.outcome() instanceof ReleaseOutcome.Done && report.number() == releaseNumber && !closed) {
+            lettingGo = false;
+            kitHosts.start();
+        }
+        events.accept(new NodeEvent.ReleaseFinished(report.number(), result, unfinished.ended(report.outcome())));
+    }
+
+    private synchronized void guardEnded(String how) {
+        guardState = "ended: " + how;
+        if (closed) {
+            return;
+        }
+        LOG.error("{}", how);
+        if (guard != null) {
+            guard.kill();
+        }
+        guard = null;
+        startGuardAgain();
+        events.accept(new NodeEvent.GuardDied(how));
+    }
+
+    private final class FromGuard implements GuardListener {
+        @Override
+        public void onReady(String scheduling) {
+            guardState = "running, scheduling " + scheduling;
+        }
+
+        @Override
+        public void onLettingGo(ReleaseReport.Cause cause) {
+            if (cause == ReleaseReport.Cause.ASKED) {
+                LOG.info("the guard is releasing everything on this node: {}", cause.words());
+                return;
+            }
+            LOG.warn("the guard is releasing everything on this node: {}", cause.words());
+            // the guard acted before the node did, and the node must not count on anything that is being released
+            events.accept(new NodeEvent.GuardDied(cause.words()));
+        }
+
+        @Override
+        public void onReleaseDone(ReleaseReport report) {
+            releaseDone(report);
+        }
+
+        @Override
+        public void onLeftRunning() {
+            leftRunning();
+        }
+
+        @Override
+        public void onRemoved(String tag, ReleaseOutcome outcome) {
+            var result = switch (outcome) {
+                case ReleaseOutcome.Done() -> ActionResult.OK;
+                case ReleaseOutcome.Left left -> ActionResult.of(ActionResult.Outcome.FAILED, left.what());
+            };
+            events.accept(new NodeEvent.ForceRemoveFinished(new Tag(tag), result));
+        }
+
+        @Override
+        public void onLate(long millis) {
+            LOG.warn("guard woke {} ms late; this uses up fence budget", millis);
+            guardWasLate.accept(millis);
+        }
+
+        @Override
+        public void onNotice(String what, String why, String next) {
+            var notice = Diagnostic.error(what, why, next);
+            LOG.error("{}", notice.sentence());
+            notices.accept(notice);
+        }
+
+        @Override
+        public void onStillHeld(String what) {
+            LOG.warn("the guard did not quit, because it still holds {}", what);
+        }
+
+        @Override
+        public void onStuck(String why) {
+            guardEnded(why);
+        }
+
+        @Override
+        public void onDied(String how) {
+            guardEnded(how);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.genericark.node.execution;
+
+import io.genericark.admin.NodeReport;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Timing;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.guard.LastWill;
+import io.genericark.node.common.Ports;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Everything of a node that can touch a resource, with what the other parts of the node ask of it. */
+public interface NodeExecutor extends Ports.ResourceExecutor, AutoCloseable {
+    /** The kits of this node. */
+    KitHosts kitHosts();
+
+    @Override
+    default void start(ActionOrder order) {
+        kitHosts().start(order);
+    }
+
+    @Override
+    default void cancel(long actionId) {
+        kitHosts().cancel(actionId);
+    }
+
+    /** From which log index on the cluster knows what an earlier process of this node left running; empty when that is nothing. */
+    OptionalLong leftRunningFrom();
+
+    /** Applies the cluster's timing, whatever the configuration says. */
+    void timing(Timing timing, long longestCallMillis);
+
+    /** Replaces what the guard tells the other nodes after the death of this one. Repeatable. */
+    void leaveWill(LastWill will);
+
+    /** The problems that keep this node from joining. */
+    List<Diagnostic> problems();
+
+    NodeReport.Renewals renewals();
+
+    /** The state of the guard, for the operator. */
+    String guardState();
+
+    /** Releases whatever is left, except what keeps running on purpose. */
+    @Override
+    void close();
+}

@@ -1,0 +1,37 @@
+package io.genericark.node.membership;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.keys.KeyFileWatch;
+import io.genericark.node.common.NodeProblems;
+import io.genericark.node.common.NodeSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Applies changed cluster keys, and reports an unusable key file as a problem of this node. For one thread. */
+public final class ClusterKeyMonitor {
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final Path file;
+    private final KeyFileWatch watch;
+    private final NodeProblems problems;
+
+    /** @param changed called after the keys in use have changed */
+    public ClusterKeyMonitor(NodeSettings settings, NodeProblems problems, Runnable changed) {
+        this.file = settings.keyFile();
+        this.watch = new KeyFileWatch(file, settings.keys(), changed);
+        this.problems = problems;
+    }
+
+    /** Blocks on the disk. */
+    public void tick() {
+        problems.report(
+                "cluster key", watch.check().map(this::unusable).stream().toList());
+    }
+
+    private Diagnostic unusable(String why) {
+        return Diagnostic.warning(
+                "the cluster key file " + file + " cannot be used",
+                why + ". The node uses the previous keys until it is restarted",
+                "copy the file from another node and give it mode 600");
+    }
+}

@@ -1,0 +1,134 @@
+package io.genericark.node.membership;
+
+import io.genericark.build.Version;
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.NodeId;
+import io.genericark.durable.Formation;
+import io.genericark.durable.LogOwnership;
+import io.genericark.heartbeat.Datagram;
+import io.genericark.heartbeat.Datagram.Build;
+import io.genericark.heartbeat.Datagram.Hello;
+import io.genericark.heartbeat.Datagram.Standing;
+import io.genericark.heartbeat.Datagram.Welcome;
+import io.genericark.node.common.ConsensusLog;
+import io.genericark.node.common.MemberAddresses;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.ReplicatedState;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Tells every peer what this node's state directory holds, and whether the peer may join the log. For one thread. */
+final class HelloSender {
+    /** What fits into a greeting, whoever has built this version. */
+    private static final String VERSION = Version.TEXT.substring(0, Math.min(Version.TEXT.length(), 40));
+
+    private final NodeSettings settings;
+    private final OwnIncarnations incarnations;
+    private final ReplicatedState replicatedState;
+    private final ConsensusLog log;
+    private final VoterRepair repair;
+    private BiConsumer<String, Datagram> send = (to, datagram) -> {};
+    private long number;
+
+    HelloSender(
+            NodeSettings settings,
+            OwnIncarnations incarnations,
+            ReplicatedState replicatedState,
+            ConsensusLog log,
+            VoterRepair repair) {
+        this.settings = settings;
+        this.incarnations = incarnations;
+        this.replicatedState = replicatedState;
+        this.log = log;
+        this.repair = repair;
+    }
+
+    /** Sets the paths to use; before this call no greeting is sent. */
+    void over(BiConsumer<String, Datagram> paths) {
+        send = paths;
+    }
+
+    /** @param heard also nodes that are not members: they are told so */
+    void greet(LogOwnership own, Map<NodeId, Hello> heard) {
+        number++;
+        var receivers = new TreeSet<>(heard.keySet());
+        receivers.addAll(
+                MemberAddresses.inForce(settings, replicatedState.state()).keySet());
+        for (var peer : receivers) {
+            if (!peer.equals(settings.self())) {
+                send.accept(peer.value(), hello(own, peer, heard.get(peer)));
+            }
+        }
+    }
+
+    private Hello hello(LogOwnership own, NodeId peer, @Nullable Hello last) {
+        var formation = own.formation();
+        var welcome =
+                last == null ? Welcome.NONE : isStranger(own, peer) ? Welcome.NOT_A_NODE : welcome(formation, last);
+        var welcomed = last == null || welcome == Welcome.NONE ? Hello.NONE : last.nonce();
+        return new Hello(
+                settings.self().value(),
+                incarnations.newest(),
+                number,
+                own.nonce(),
+                standing(own),
+                formation == null ? Hello.NONE : formation.id(),
+                welcome,
+                welcomed,
+                known(peer),
+                build(last));
+    }
+
+    /** The version in words only for a peer that reports its own. */
+    private static Build build(@Nullable Hello peer) {
+        var isRead = peer != null && peer.build().formatLevel() > 0;
+        return new Build(FormatLevels.NEWEST, isRead ? VERSION : "");
+    }
+
+    /** Without a leader this node cannot know. */
+    private boolean isStranger(LogOwnership own, NodeId peer) {
+        var state = replicatedState.state();
+        return standing(own) == Standing.WITH_LEADER
+                && state.nodes().containsKey(settings.self())
+                && !MemberAddresses.members(state).contains(peer);
+    }
+
+    private Welcome welcome(@Nullable Formation formation, Hello peer) {
+        if (formation == null
+                || peer.standing() != Standing.EMPTY
+                || PeerVersions.formatLevel(peer) < replicatedState.state().formatLevel()) {
+            return Welcome.NONE;
+        }
+        if (mayFound(formation, peer)) {
+            return Welcome.AS_FOUNDER;
+        }
+        return log.consensus().filter(c -> repair.isRemoved(c, peer)).isPresent() ? Welcome.TO_BE_ADDED : Welcome.NONE;
+    }
+
+    /** Whether an empty peer is a founder of this log and has not joined it yet. */
+    private boolean mayFound(Formation formation, Hello peer) {
+        return peer.nonce().equals(formation.founders().get(peer.from())) && known(new NodeId(peer.from())) == 0;
+    }
+
+    /**
+     * Whether an empty peer has lost its state. A greeting from before it joined does not count: its incarnation is not
+     * newer than the known one.
+     */
+    boolean isLost(Formation formation, Hello peer) {
+        return !mayFound(formation, peer) && peer.incarnation() > known(new NodeId(peer.from()));
+    }
+
+    private long known(NodeId peer) {
+        var node = replicatedState.state().nodes().get(peer);
+        return node == null ? 0 : node.incarnation();
+    }
+
+    Standing standing(LogOwnership own) {
+        if (!own.hasLog()) {
+            return Standing.EMPTY;
+        }
+        return log.view().leader().isPresent() ? Standing.WITH_LEADER : Standing.WITHOUT_LEADER;
+    }
+}

@@ -1,0 +1,42 @@
+package io.genericark.node.network;
+
+import io.genericark.codec.FormatLevels;
+import io.genericark.core.command.Command;
+import io.genericark.core.state.ClusterState;
+import io.genericark.guard.LastWill;
+import io.genericark.heartbeat.Datagram;
+import io.genericark.heartbeat.HeartbeatPaths;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.execution.ChildProcessSettings;
+import io.genericark.node.execution.NodeExecutor;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the guard's {@link LastWill} in line with this node's incarnation, the addresses of its peers and the cluster key. Thread-safe.
+ *
+ * <p>There is none while this node is no member, and none before a rolling upgrade is finished: earlier versions do not read it.
+ */
+public record LastWillUpdater(
+        NodeSettings settings,
+        Supplier<ClusterState> state,
+        LongSupplier incarnation,
+        HeartbeatPaths paths,
+        NodeExecutor executor) {
+    /** For a changed key; everything else changes the state. */
+    public static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    public synchronized void update() {
+        var now = state.get();
+        var own = incarnation.getAsLong();
+        var isRead = FormatLevels.of(new Command.ReportDeath(settings.self(), own)) <= now.formatLevel();
+        executor.leaveWill(
+                isRead && now.isCurrent(settings.self(), own)
+                        ? new LastWill(
+                                settings.longestCall().toMillis(),
+                                ChildProcessSettings.host(settings).callsFile(),
+                                paths.seal(new Datagram.LastWill(settings.self().value(), own)))
+                        : LastWill.NONE);
+    }
+}

@@ -1,0 +1,151 @@
+package io.genericark.node.alert;
+
+import static io.genericark.node.alert.ThreeNodes.A;
+import static io.genericark.node.alert.ThreeNodes.B;
+import static io.genericark.node.alert.ThreeNodes.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.Diagnostic;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AlertMonitorTest {
+    private static final String MOVED = ": OK: web failed over from a to b in 2.0 s: a is lost";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private AlertingNodes nodes;
+
+    @BeforeEach
+    void begin() throws IOException {
+        nodes = new AlertingNodes(directory);
+    }
+
+    /** The node that joined first owns web, and sends. */
+    private void failOver() throws IOException {
+        nodes.kill(A);
+        nodes.log.lose(A);
+        nodes.ticks(2);
+        nodes.log.inService();
+        nodes.ticks(2);
+    }
+
+    @Test
+    void everyDestinationIsToldOnceAlthoughTheOwnerWasTheSender() throws IOException {
+        failOver();
+        nodes.ticks(5);
+        assertThat(nodes.received).containsExactlyInAnyOrder("mail from b" + MOVED, "chat from b" + MOVED);
+    }
+
+    @Test
+    void aSuccessorSendsOnlyWhatTheFormerSenderHasNotDelivered() throws IOException {
+        nodes.hanging.add("mail");
+        failOver();
+        assertThat(nodes.received).containsExactly("chat from b" + MOVED);
+        nodes.kill(B);
+        nodes.log.join(A);
+        nodes.start(A);
+        nodes.log.lose(B);
+        nodes.hanging.clear();
+        nodes.ticks(1);
+        assertThat(nodes.received).containsExactly("chat from b" + MOVED);
+        nodes.log.inService();
+        nodes.ticks(2);
+        assertThat(nodes.received)
+                .filteredOn(line -> line.endsWith(MOVED))
+                .containsExactly("chat from b" + MOVED, "mail from c" + MOVED);
+    }
+
+    @Test
+    void aNodeThatReturnsSendsNothingAgain() throws IOException {
+        failOver();
+        var before = nodes.received.size();
+        nodes.log.join(A);
+        nodes.start(A);
+        nodes.ticks(20);
+        assertThat(nodes.received.subList(before, nodes.received.size()))
+                .containsExactlyInAnyOrder(
+                        "mail from b: OK: a is back after 4.0 s", "chat from b: OK: a is back after 4.0 s");
+    }
+
+    @Test
+    void aWarningThatIsOverBeforeADestinationAnswersIsNotTold() throws IOException {
+        nodes.hanging.add("mail");
+        nodes.log.problems(B, Diagnostic.warning("the disk is almost full", "", ""));
+        nodes.ticks(61);
+        nodes.log.problems(B);
+        nodes.ticks(61);
+        nodes.hanging.clear();
+        nodes.ticks(5);
+        assertThat(nodes.received)
+                .containsExactly(
+                        "chat from a: WARNING: on b, the disk is almost full",
+                        "chat from a: OK: over after 61 s: on b, the disk is almost full");
+    }
+
+    @Test
+    void aNodeWithoutQuorumReportsForItselfAlsoAfterARestart() throws IOException {
+        nodes.obstacles.put(C, "no answer from a b");
+        nodes.ticks(9);
+        nodes.obstacles.clear();
+        nodes.ticks(5);
+        assertThat(nodes.received).isEmpty();
+        nodes.obstacles.put(C, "no answer from a b");
+        nodes.ticks(12);
+        assertThat(nodes.received).hasSize(2).contains("mail from c: ERROR: c has no quorum: no answer from a b");
+        nodes.start(C);
+        nodes.ticks(10);
+        assertThat(nodes.received).hasSize(2);
+        nodes.obstacles.clear();
+        nodes.ticks(3);
+        assertThat(nodes.received).hasSize(4).contains("mail from c: OK: c has quorum again after 22 s");
+    }
+
+    @Test
+    void aRebootIsToldAtOnceAndItsEndAfterTheRestart() throws IOException {
+        nodes.hanging.add("mail");
+        nodes.reboots.put(C, "web cannot be restarted");
+        nodes.ticks(3);
+        assertThat(nodes.hasTold(C, "web cannot be restarted")).isFalse();
+        nodes.hanging.clear();
+        nodes.ticks(2);
+        assertThat(nodes.hasTold(C, "web cannot be restarted")).isTrue();
+        assertThat(nodes.received).hasSize(2).contains("mail from c: ERROR: c reboots: web cannot be restarted");
+
+        nodes.reboots.clear();
+        nodes.start(C);
+        nodes.ticks(3);
+
+        assertThat(nodes.received).hasSize(4).contains("mail from c: OK: c is back, 5.0 s after it announced a reboot");
+    }
+
+    @Test
+    void aRebootThatIsCalledOffIsTold() throws IOException {
+        nodes.reboots.put(C, "web cannot be restarted");
+        nodes.ticks(2);
+        nodes.reboots.clear();
+        nodes.ticks(2);
+
+        assertThat(nodes.received).hasSize(4).contains("mail from c: OK: c does not reboot after all");
+        assertThat(nodes.hasTold(C, "web cannot be restarted")).isFalse();
+    }
+
+    @Test
+    void anInvalidFileIsAWarningAndTheLastValidOneStaysInUse() throws IOException {
+        nodes.configure("destinations = [\n  { type = mial, to = x }\n]");
+        nodes.ticks(6);
+        assertThat(nodes.problems(A))
+                .singleElement()
+                .asString()
+                .contains(
+                        "alerts.conf:2: type is 'mial'",
+                        "valid values are mail, webhook",
+                        "The last valid settings stay in use");
+        failOver();
+        assertThat(nodes.received).hasSize(2);
+    }
+}

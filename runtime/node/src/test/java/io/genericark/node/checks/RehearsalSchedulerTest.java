@@ -1,0 +1,176 @@
+package io.genericark.node.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.rehearsal.RehearsalFindings;
+import io.genericark.rehearsal.RehearsalLog;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RehearsalSchedulerTest {
+    private static final NodeId A = new NodeId("node-a");
+    private static final NodeId B = new NodeId("node-b");
+    private static final Tag VIP = new Tag("vip");
+    private static final Tag ELSEWHERE = new Tag("elsewhere");
+    private static final Diagnostic NO_ROUTE =
+            Diagnostic.warning("rtb-1 has no route", "deleted", "aws ec2 create-route");
+
+    private final List<String> rehearsed = new ArrayList<>();
+    private final List<Runnable> tasks = new ArrayList<>();
+    private ClusterState state = ClusterState.EMPTY;
+    private ZonedDateTime now = ZonedDateTime.parse("2027-03-27T12:00+01:00[Europe/Berlin]");
+    private List<Diagnostic> found = List.of();
+    private RehearsalLog stored = RehearsalLog.EMPTY;
+
+    @BeforeEach
+    void form() {
+        apply(new Command.Form("test", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER))));
+        apply(new Command.Join(A, 1));
+        apply(new Command.CreateResource(Resource.of(VIP, "kit", "vip", new TreeMap<>())));
+        apply(new Command.CreateResource(
+                Resource.of(ELSEWHERE, "kit", "x", new TreeMap<>()).withPriorities(new TreeMap<>(Map.of(B, 1)))));
+    }
+
+    private void apply(Command command) {
+        var applied = ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0));
+        assertThat(applied.refusal()).isNull();
+        state = applied.state();
+    }
+
+    private RehearsalScheduler scheduler(Optional<LocalTime> nightly) {
+        RehearsalScheduler.Kits kits = resource -> {
+            rehearsed.add(resource.tag() + " " + now.toLocalDateTime());
+            return Optional.of(new RehearsalFindings(List.of(), found, List.of()));
+        };
+        return new RehearsalScheduler(
+                A, nightly, () -> state, kits, stored, log -> stored = log, () -> now, tasks::add);
+    }
+
+    private void work() {
+        while (!tasks.isEmpty()) {
+            tasks.removeFirst().run();
+        }
+    }
+
+    private void pass(RehearsalScheduler scheduler, Duration time) {
+        for (var end = now.plus(time); now.isBefore(end); ) {
+            now = now.plusMinutes(1);
+            scheduler.tick();
+            work();
+        }
+    }
+
+    private void rehearse(RehearsalScheduler scheduler, Diagnostic... problems) {
+        found = List.of(problems);
+        scheduler.begin(Set.of(VIP));
+        work();
+    }
+
+    @Test
+    void ownResourcesAreRehearsedOnceEachNightEvenIfTheClockSkipsThatHour() {
+        pass(scheduler(Optional.of(LocalTime.of(2, 30))), Duration.ofDays(2));
+
+        assertThat(rehearsed).containsExactly("vip 2027-03-28T03:30", "vip 2027-03-29T02:30");
+    }
+
+    @Test
+    void anHourThatTheClockRepeatsHasOneRehearsal() {
+        now = ZonedDateTime.parse("2027-10-30T12:00+02:00[Europe/Berlin]");
+
+        pass(scheduler(Optional.of(LocalTime.of(2, 30))), Duration.ofDays(1));
+
+        assertThat(rehearsed).containsExactly("vip 2027-10-31T02:30");
+    }
+
+    @Test
+    void aRequestIsPendingUntilItsResultIsThere() {
+        var scheduler = scheduler(Optional.empty());
+
+        assertThat(scheduler.begin(Set.of(VIP, ELSEWHERE)))
+                .isEqualTo(new AdminReply.Rehearsed(new TreeSet<>(Set.of(VIP)), List.of(), List.of()));
+
+        work();
+        assertThat(scheduler.results())
+                .isEqualTo(new AdminReply.Rehearsed(new TreeSet<>(), stored.latest(), stored.days()));
+        assertThat(stored.latest()).hasSize(1);
+    }
+
+    @Test
+    void whatGotWorseIsAProblemAlsoAfterARestartAndEndsSoonAfterItIsFixed() {
+        rehearse(scheduler(Optional.empty()));
+        rehearse(scheduler(Optional.empty()), NO_ROUTE);
+        var restarted = scheduler(Optional.empty());
+
+        assertThat(restarted.problems())
+                .map(Diagnostic::sentence)
+                .containsExactly(
+                        "the rehearsal of vip got worse: rtb-1 has no route: deleted. Next: aws ec2 create-route");
+
+        found = List.of();
+        pass(restarted, Duration.ofDays(1));
+        assertThat(restarted.problems()).isEmpty();
+        assertThat(rehearsed).hasSize(3).last().isEqualTo("vip 2027-03-27T12:05");
+    }
+
+    @Test
+    void whatAPreflightHasReportedIsNotReportedTwice() {
+        var scheduler = scheduler(Optional.empty());
+        rehearse(scheduler);
+        rehearse(scheduler, NO_ROUTE);
+
+        apply(new Command.ReportPreflight(A, 1, VIP, List.of(NO_ROUTE)));
+
+        assertThat(scheduler.problems()).isEmpty();
+    }
+
+    @Test
+    void theProblemsOfADeletedResourceEndWithIt() {
+        var scheduler = scheduler(Optional.empty());
+        rehearse(scheduler);
+        rehearse(scheduler, NO_ROUTE);
+
+        apply(new Command.DeleteResource(VIP));
+
+        assertThat(scheduler.problems()).isEmpty();
+    }
+
+    @Test
+    void manyProblemsAreSummedUp() {
+        var scheduler = scheduler(Optional.empty());
+        rehearse(scheduler);
+
+        rehearse(
+                scheduler,
+                IntStream.range(0, 100)
+                        .mapToObj(i -> Diagnostic.warning("subnet " + i, "", ""))
+                        .toArray(Diagnostic[]::new));
+
+        assertThat(scheduler.problems())
+                .hasSize(6)
+                .last()
+                .extracting(Diagnostic::next)
+                .isEqualTo("ark rehearse --last");
+    }
+}

@@ -1,0 +1,211 @@
+package io.genericark.node.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.api.Ability;
+import io.genericark.api.ActionTimeouts;
+import io.genericark.api.KitDescriptor;
+import io.genericark.api.Preflight;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Node {@code b}, on which kits report what a test sets up. Time moves only when a test moves it. */
+class StandbyMonitorTest implements StandbyMonitor.Outside {
+    private static final NodeId A = new NodeId("a");
+    private static final NodeId B = new NodeId("b");
+    private static final Tag APP = new Tag("app");
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Duration SETTLED = Duration.ofSeconds(10);
+
+    private final List<Tag> checked = new ArrayList<>();
+    private final StandbyMonitor monitor = new StandbyMonitor(B, MINUTE, this, () -> nanos());
+    private ClusterState state = ClusterState.EMPTY;
+    private Outcome outcome = Outcome.OK;
+    private List<Preflight.Finding> findings =
+            List.of(new Preflight.Finding(Preflight.Severity.ERROR, "app.service is active", "", "systemctl stop app"));
+    private List<Diagnostic> reported = List.of();
+    private Runnable meanwhile = () -> {};
+    private long now;
+
+    @BeforeEach
+    void aOwnsTheApp() {
+        apply(new Command.Form("test", Timing.DEFAULT, new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER))));
+        apply(new Command.Join(A, 1));
+        apply(new Command.Join(B, 1));
+        create(APP, "systemd:app", Map.of(A, 1, B, 2));
+        apply(new Command.Restore(APP, A));
+    }
+
+    @Test
+    void whatRunsHereIsReportedWithItsOwnerAndTheCommandThatStopsIt() throws InterruptedException {
+        settle();
+        monitor.tick();
+
+        assertThat(reported).singleElement().satisfies(problem -> {
+            assertThat(problem.on(B).text()).isEqualTo("on b, app runs, although a owns it: app.service is active");
+            assertThat(problem.next()).isEqualTo("on b: systemctl stop app");
+        });
+
+        findings = List.of();
+        pass(MINUTE.multipliedBy(2));
+        monitor.tick();
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void aResourceIsCheckedAboutOnceInAnInterval() throws InterruptedException {
+        settle();
+        monitor.tick();
+        pass(MINUTE.dividedBy(2));
+        monitor.tick();
+        assertThat(checked).containsExactly(APP);
+        pass(MINUTE);
+        monitor.tick();
+        assertThat(checked).containsExactly(APP, APP);
+    }
+
+    @Test
+    void aHierarchyThatMovesIsLeftAlone() throws InterruptedException {
+        monitor.tick();
+        pass(SETTLED.minusSeconds(1));
+        monitor.tick();
+        assertThat(checked).isEmpty();
+
+        settle();
+        meanwhile = () -> apply(new Command.Switchover(APP, B, "test"));
+        monitor.tick();
+        assertThat(checked).containsExactly(APP);
+        assertThat(reported).isEmpty();
+        assertThat(state.placementOf(APP).phase()).isEqualTo(Phase.RELEASING);
+    }
+
+    @Test
+    void whatThisNodeOwnsOrNeverGetsOrSomebodyMaintainsIsNotChecked() throws InterruptedException {
+        create(new Tag("own"), "systemd:own", Map.of(B, 1));
+        apply(new Command.Restore(new Tag("own"), B));
+        create(new Tag("elsewhere"), "systemd:elsewhere", Map.of(A, 1));
+        apply(new Command.SetMonitoring(APP, Monitoring.MAINTENANCE));
+        settle();
+
+        monitor.tick();
+
+        assertThat(checked).isEmpty();
+    }
+
+    @Test
+    void kitsThatUseAwsAreNeverAsked() throws InterruptedException {
+        create(new Tag("vip"), "ec2-routetable", Map.of(A, 1, B, 2));
+        create(new Tag("web"), "web", Map.of(A, 1, B, 2));
+        create(new Tag("old"), "old", Map.of(A, 1, B, 2));
+        settle();
+
+        monitor.tick();
+
+        assertThat(checked).containsExactly(APP, new Tag("web"));
+        assertThat(reported)
+                .first()
+                .satisfies(problem -> assertThat(problem.what()).isEqualTo("app runs, although a owns it"));
+        assertThat(reported)
+                .last()
+                .satisfies(problem ->
+                        assertThat(problem.what()).isEqualTo("web runs, although it is not in service on any node"));
+    }
+
+    @Test
+    void whatIsNotKnownNowStaysAsItWasKnownLast() throws InterruptedException {
+        settle();
+        monitor.tick();
+        outcome = Outcome.CANCELLED;
+        findings = List.of();
+        pass(MINUTE.multipliedBy(2));
+
+        monitor.tick();
+
+        assertThat(checked).hasSize(2);
+        assertThat(reported).hasSize(1);
+    }
+
+    private void settle() throws InterruptedException {
+        monitor.tick();
+        pass(SETTLED);
+    }
+
+    private void create(Tag tag, String kit, Map<NodeId, Integer> priorities) {
+        apply(new Command.CreateResource(
+                Resource.of(tag, kit, tag.value(), new TreeMap<>()).withPriorities(new TreeMap<>(priorities))));
+    }
+
+    private void apply(Command command) {
+        state = ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0))
+                .state();
+    }
+
+    private void pass(Duration time) {
+        now += time.toNanos();
+    }
+
+    private long nanos() {
+        return now;
+    }
+
+    private static KitInfo kit(String name, String policy, Ability... abilities) {
+        return new KitInfo(
+                new KitDescriptor(name, "1.0", name, List.of(), ActionTimeouts.DEFAULT),
+                new TreeSet<>(List.of(abilities)),
+                "/kits/" + name,
+                "1",
+                List.of(),
+                policy);
+    }
+
+    // ---- what the rounds need of the node ---------------------------------------------------------------------------
+
+    @Override
+    public ClusterState state() {
+        return state;
+    }
+
+    @Override
+    public List<KitInfo> kits() {
+        return List.of(
+                kit("ec2-routetable", "{}", Ability.STANDBY_CHECK),
+                kit("web", "", Ability.STANDBY_CHECK),
+                kit("old", "", Ability.QUICK_CHECK));
+    }
+
+    @Override
+    public CompletableFuture<FromHost.Finished> check(Resource resource) {
+        checked.add(resource.tag());
+        meanwhile.run();
+        return CompletableFuture.completedFuture(new FromHost.Finished(
+                1, outcome, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
+    }
+
+    @Override
+    public void report(List<Diagnostic> problems) {
+        reported = problems;
+    }
+}

@@ -1,0 +1,151 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminReply.KitList;
+import io.genericark.admin.AdminRequest;
+import io.genericark.codec.SubmitResult;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.CommandValidation;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.resource.DesiredState;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
+import io.genericark.shell.definition.Definition;
+import io.genericark.shell.definition.Push;
+import io.genericark.shell.session.NodeAccess;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * A copy of a cluster without its resources, in memory. The commands of a definition file run on it: they have the same results as on an
+ * empty cluster, and change nothing. For one thread.
+ */
+final class InMemoryCluster implements NodeAccess.Transport {
+    private static final String BY = "definition";
+
+    private final ClusterSnapshot original;
+    private final Function<AdminRequest, KitList> kits;
+    private ClusterState state = ClusterState.EMPTY;
+    private final TreeMap<Tag, DesiredState> goals = new TreeMap<>();
+    private final TreeMap<Tag, Monitoring> monitoring = new TreeMap<>();
+    private final TreeMap<NodeId, NodeMode> modes = new TreeMap<>();
+
+    /**
+     * Its nodes never join, so nothing is placed, and no order of commands is wrong because of where something runs.
+     *
+     * @param kits answers {@link AdminRequest.Kits} and {@link AdminRequest.OneKit}
+     */
+    InMemoryCluster(ClusterSnapshot original, Function<AdminRequest, KitList> kits) {
+        this(original, members(original), kits);
+    }
+
+    /** With other nodes than the original. */
+    InMemoryCluster(
+            ClusterSnapshot original, SortedMap<NodeId, NodeRole> members, Function<AdminRequest, KitList> kits) {
+        this.original = original;
+        this.kits = kits;
+        apply(new Command.Form(original.state().cluster(), original.state().timing(), members));
+    }
+
+    private static SortedMap<NodeId, NodeRole> members(ClusterSnapshot original) {
+        var members = new TreeMap<NodeId, NodeRole>();
+        original.state().nodes().values().forEach(node -> members.put(node.id(), node.role()));
+        return members;
+    }
+
+    /** What has been defined so far. What no command was about is left open. */
+    Definition definition() {
+        var whole = Definition.of(state);
+        whole.goals().forEach((tag, goal) -> {
+            if (goal == DesiredState.IN_SERVICE) {
+                goals.put(tag, goal);
+            }
+        });
+        goals.keySet().retainAll(whole.resources().keySet());
+        monitoring.keySet().retainAll(whole.resources().keySet());
+        return new Definition(
+                whole.pushed(),
+                whole.resources(),
+                whole.dependencies(),
+                goals,
+                monitoring,
+                modes,
+                whole.rules(),
+                whole.fencing());
+    }
+
+    @Override
+    public AdminReply ask(AdminRequest request) {
+        return switch (request) {
+            case AdminRequest.GetSnapshot _ -> new AdminReply.Snapshot(state, original.report());
+            case AdminRequest.Submit(Command command, long _) -> submit(command);
+            case AdminRequest.PushKit push -> new AdminReply.Submitted(apply(pushed(push)));
+            case AdminRequest.Kits _, AdminRequest.OneKit _ -> kits.apply(request);
+            case AdminRequest.Watch _,
+                    AdminRequest.Status _,
+                    AdminRequest.Operations _,
+                    AdminRequest.OneOperation _,
+                    AdminRequest.ToNode _,
+                    AdminRequest.Inspect _,
+                    AdminRequest.Examine _,
+                    AdminRequest.Fence _,
+                    AdminRequest.FormCluster _,
+                    AdminRequest.Configuration _,
+                    AdminRequest.Plugins _,
+                    AdminRequest.KitFiles _,
+                    AdminRequest.InstallKit _,
+                    AdminRequest.ChangePlugin _ ->
+                new AdminReply.Failed(AdminReply.Failure.REFUSED, "this defines nothing of a cluster");
+        };
+    }
+
+    private AdminReply submit(Command command) {
+        var problem = CommandValidation.problem(command);
+        if (problem.isPresent()) {
+            return new AdminReply.Failed(
+                    AdminReply.Failure.REFUSED, problem.get().text());
+        }
+        if (command instanceof Command.SetAddress) {
+            return new AdminReply.Failed(
+                    AdminReply.Failure.REFUSED, "the address of a node is not part of the definition of a cluster");
+        }
+        if (command instanceof Command.SetTiming) {
+            return new AdminReply.Failed(
+                    AdminReply.Failure.REFUSED, "the timing is not part of the definition of a cluster");
+        }
+        note(command);
+        return new AdminReply.Submitted(apply(
+                command instanceof Command.Restore(Tag tag, var _, var _) ? new Command.Restore(tag, null) : command));
+    }
+
+    /** What a command leaves as it was has been defined all the same. */
+    private void note(Command command) {
+        if (command instanceof Command.Remove(Tag tag)) {
+            Hierarchies.withAncestors(state, tag).forEach(each -> goals.put(each, DesiredState.OUT_OF_SERVICE));
+        } else if (command instanceof Command.SetMonitoring(Tag tag, Monitoring next)) {
+            monitoring.put(tag, next);
+        } else if (command instanceof Command.SetMode(NodeId node, NodeMode next)) {
+            modes.put(node, next);
+        }
+    }
+
+    private SubmitResult apply(Command command) {
+        var applied = ClusterMachine.apply(state, state.index() + 1, new Submission(command, BY, original.nowMillis()));
+        state = applied.state();
+        return SubmitResult.of(applied);
+    }
+
+    private Command pushed(AdminRequest.PushKit push) {
+        return new Push(push.to(), new TreeSet<>(push.helpers()))
+                .command(push.name(), state.nodes().firstKey());
+    }
+}

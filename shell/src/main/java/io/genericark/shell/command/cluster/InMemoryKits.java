@@ -1,0 +1,95 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.admin.AdminReply.Kit;
+import io.genericark.admin.AdminReply.KitList;
+import io.genericark.admin.AdminReply.Parameter;
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.resource.Policy;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.NodeAccess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The kits for a definition file: those of the node and, for some names, those that the node lacks. The latter are as the file uses them:
+ * they have the parameters that the command at hand gives. For one thread.
+ */
+final class InMemoryKits implements Function<AdminRequest, KitList> {
+    /** As the parameters of every kit. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
+
+    private final NodeAccess node;
+    private final Set<String> trusted;
+    private List<String> command = List.of();
+
+    /** @param trusted the names of kits that the node need not have */
+    InMemoryKits(NodeAccess node, Set<String> trusted) {
+        this.node = node;
+        this.trusted = Set.copyOf(trusted);
+    }
+
+    /** The words of the command that asks next. */
+    void expect(List<String> words) {
+        command = List.copyOf(words);
+    }
+
+    @Override
+    public KitList apply(AdminRequest request) {
+        return request instanceof AdminRequest.OneKit(String name) ? one(name) : all();
+    }
+
+    private KitList one(String name) {
+        if (!trusted.contains(name)) {
+            return node.kitsToUse(name);
+        }
+        try {
+            var found = node.kitsFor(name);
+            return found.kits().isEmpty() ? new KitList(List.of(asUsed(name)), List.of(), List.of()) : found;
+        } catch (CommandFailure e) {
+            if (e.exit() == Exit.UNREACHABLE) {
+                return new KitList(List.of(asUsed(name)), List.of(), List.of());
+            }
+            throw e;
+        }
+    }
+
+    private KitList all() {
+        var known = node.kits();
+        var kits = new ArrayList<>(known.kits());
+        trusted.stream()
+                .filter(name ->
+                        known.kits().stream().noneMatch(kit -> kit.name().equals(name)))
+                .forEach(name -> kits.add(asUsed(name)));
+        return new KitList(kits, known.refused(), known.families());
+    }
+
+    private Kit asUsed(String name) {
+        var parameters = command.stream()
+                .map(word -> word.replaceFirst("^--param=", ""))
+                .filter(word -> word.indexOf('=') > 0)
+                .map(word -> word.substring(0, word.indexOf('=')))
+                .map(parameter -> parameter.substring(parameter.indexOf('/') + 1))
+                .filter(NAME.asMatchPredicate())
+                .distinct()
+                .map(parameter -> new Parameter(parameter, "TEXT", false, "", ""))
+                .toList();
+        var policy = Policy.DEFAULT;
+        return new Kit(
+                name,
+                "",
+                "",
+                "",
+                command.contains("fencing") ? List.of("FENCE") : List.of(),
+                List.of(),
+                parameters,
+                policy.restoreTimeoutMillis(),
+                policy.removeTimeoutMillis(),
+                policy.checkTimeoutMillis(),
+                policy.recoverTimeoutMillis(),
+                0);
+    }
+}

@@ -1,0 +1,41 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+
+/** Finds resources and nodes by name; a missing one is a {@link CommandFailure} that says what exists. */
+public final class Lookup {
+    private Lookup() {}
+
+    public static Resource resource(ClusterSnapshot snapshot, Tag tag) {
+        var resource = snapshot.state().resources().get(tag);
+        if (resource == null) {
+            throw new CommandFailure(
+                    Exit.NOT_FOUND, Message.of("there is no resource {}. Next: ark resource list", tag));
+        }
+        return resource;
+    }
+
+    public static ClusterNode node(ClusterSnapshot snapshot, NodeId id) {
+        var node = snapshot.state().nodes().get(id);
+        if (node == null) {
+            throw new CommandFailure(
+                    Exit.NOT_FOUND,
+                    Message.of(
+                            "there is no node {}; the nodes are {}",
+                            id,
+                            String.join(
+                                    " ",
+                                    snapshot.state().nodes().keySet().stream()
+                                            .map(NodeId::value)
+                                            .toList())));
+        }
+        return node;
+    }
+}

@@ -1,0 +1,56 @@
+package io.genericark.shell.definition;
+
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.state.ClusterState;
+import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Collects changes. Each is tried on a copy of the state, with everything that nodes do about it, before the next one is chosen. */
+final class DryRunChanges {
+    private final DryRun dryRun;
+    private final int underWay;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Kept> kept = new ArrayList<>();
+
+    DryRunChanges(ClusterState state) {
+        dryRun = new DryRun(state, 0).carryOut();
+        underWay = dryRun.steps().size();
+    }
+
+    /** The cluster after all changes so far. */
+    ClusterState state() {
+        return dryRun.state();
+    }
+
+    /** Adds a change, unless the cluster is so already. */
+    void add(Change.Kind kind, Object subject, String text, Command command) {
+        var refusal = dryRun.submit(command).refusal();
+        if (refusal == null) {
+            changes.add(new Change(kind, subject.toString(), text, command));
+            dryRun.carryOut();
+        } else if (refusal.kind() != Rejection.Kind.STALE) {
+            throw new ImpossibleChangeException(refusal.kind(), subject + ": " + text + ": " + refusal.text());
+        }
+    }
+
+    void keep(Object subject, String text) {
+        kept.add(new Kept(subject.toString(), text));
+    }
+
+    ChangePlan plan() {
+        var steps = dryRun.steps().stream()
+                .skip(underWay)
+                .filter(step -> step.kind() != Step.Kind.DECIDED)
+                .toList();
+        var outdated = new TreeSet<Tag>();
+        state().placements()
+                .values()
+                .forEach(p -> outdated.addAll(p.restoredWith().keySet()));
+        return new ChangePlan(changes, kept, steps, outdated);
+    }
+}

@@ -1,0 +1,139 @@
+package io.genericark.shell.dryrun;
+
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Rejection;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What commands would lead to if every node does its part and every action succeeds. Works on a copy of the state
+ * with the cluster's own state machine; changes nothing else. Not safe for threads; one use.
+ */
+public final class DryRun {
+    /** More rounds than any plan needs: each places or releases at least one hierarchy. */
+    private static final int ROUNDS = 100;
+
+    private static final String BY = "rehearsal";
+
+    private ClusterState state;
+    private final long atMillis;
+    private final List<Step> steps = new ArrayList<>();
+    private @Nullable Rejection refusal;
+
+    public DryRun(ClusterState state, long atMillis) {
+        this.state = state;
+        this.atMillis = atMillis;
+    }
+
+    /** The state reached so far. */
+    public ClusterState state() {
+        return state;
+    }
+
+    public List<Step> steps() {
+        return List.copyOf(steps);
+    }
+
+    /** Why the last command submitted would change nothing; null when it would. */
+    public @Nullable Rejection refusal() {
+        return refusal;
+    }
+
+    /** Applies a command, and notes what the cluster decides. */
+    public DryRun submit(Command command) {
+        apply(command).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.message())));
+        return this;
+    }
+
+    /** Notes a step that does not come from a command. */
+    public DryRun note(Step step) {
+        steps.add(step);
+        return this;
+    }
+
+    /** Carries out what the state asks of every owner, until nothing is left to do. */
+    public DryRun carryOut() {
+        for (var round = 0; round < ROUNDS; round++) {
+            var before = state;
+            for (var hierarchy : Hierarchies.all(state)) {
+                carryOut(hierarchy);
+            }
+            if (state.equals(before)) {
+                return this;
+            }
+        }
+        return this;
+    }
+
+    private void carryOut(Hierarchy hierarchy) {
+        var placement = state.placementOf(hierarchy.key());
+        var owner = placement.owner();
+        if (owner == null || !state.isCurrent(owner, placement.incarnation())) {
+            return;
+        }
+        var order = hierarchy.restoreOrder();
+        if (placement.phase() == Phase.RELEASING) {
+            order.reversed().stream().filter(t -> mayRun(t, owner)).forEach(t -> say(Step.Kind.REMOVE, owner, t));
+            submit(new Command.Released(owner, placement.incarnation(), placement.epoch(), hierarchy.key()));
+            return;
+        }
+        for (var tag : order.reversed()) {
+            if (isIn(tag, owner) && !isWanted(tag)) {
+                report(placement, owner, tag, ResourceState.OSU);
+            }
+        }
+        for (var tag : order) {
+            if (!isIn(tag, owner) && isWanted(tag)) {
+                report(placement, owner, tag, ResourceState.ISP);
+            }
+        }
+    }
+
+    private void report(Placement placement, NodeId owner, Tag tag, ResourceState reached) {
+        say(reached.inService() ? Step.Kind.RESTORE : Step.Kind.REMOVE, owner, tag);
+        var events = apply(new Command.Report(owner, placement.incarnation(), placement.epoch(), tag, reached, ""));
+        // the first event only repeats the report
+        events.stream().skip(1).forEach(e -> steps.add(new Step(Step.Kind.DECIDED, e.message())));
+    }
+
+    private void say(Step.Kind kind, NodeId owner, Tag tag) {
+        steps.add(
+                new Step(kind, Message.of(kind == Step.Kind.RESTORE ? "{} restores {}" : "{} removes {}", owner, tag)));
+    }
+
+    private List<ClusterEvent> apply(Command command) {
+        var applied = ClusterMachine.apply(state, state.index() + 1, new Submission(command, BY, atMillis));
+        refusal = applied.refusal();
+        if (refusal == null) {
+            state = applied.state();
+        }
+        return applied.events();
+    }
+
+    private boolean isIn(Tag tag, NodeId owner) {
+        return state.statusOf(tag, owner).state().inService();
+    }
+
+    /** Failed resources are removed too, because parts of them may still run. */
+    private boolean mayRun(Tag tag, NodeId owner) {
+        return state.statusOf(tag, owner).state() != ResourceState.OSU;
+    }
+
+    private boolean isWanted(Tag tag) {
+        return Objects.requireNonNull(state.resources().get(tag)).wanted();
+    }
+}

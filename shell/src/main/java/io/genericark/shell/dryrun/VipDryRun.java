@@ -1,0 +1,73 @@
+package io.genericark.shell.dryrun;
+
+import io.genericark.aws.EniId;
+import io.genericark.crossregion.plan.AppliedPlan;
+import io.genericark.crossregion.plan.Plan;
+import io.genericark.crossregion.plan.PlanRequest;
+import io.genericark.crossregion.plan.Scope;
+import io.genericark.crossregion.snapshot.Snapshot;
+import io.genericark.crossregion.topology.Eni;
+import io.genericark.crossregion.topology.Topology;
+import io.genericark.crossregion.walk.Clients;
+import io.genericark.crossregion.walk.ReachabilityCheck;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A move of VIPs on an observed topology. Pure: contacts neither a node nor AWS, and writes nothing.
+ *
+ * @param owner the interface that they are moved to
+ */
+public record VipDryRun(Snapshot snapshot, EniId owner, Plan plan) {
+
+    /**
+     * Moves the VIPs to a node.
+     *
+     * @param node its name, or the id of its interface
+     * @throws IllegalArgumentException with a message for users if the snapshot does not identify the interface
+     */
+    public static VipDryRun of(Snapshot snapshot, String node, Scope scope) {
+        EniId owner = interfaceOf(snapshot.topology(), node);
+        return new VipDryRun(
+                snapshot, owner, Plan.of(new PlanRequest(snapshot.vips(), owner, scope), snapshot.topology()));
+    }
+
+    /** Where packets to each VIP go before anything is changed. */
+    public List<ReachabilityCheck> before(Clients clients) {
+        return walks(snapshot.topology(), clients);
+    }
+
+    /** Where packets to each VIP go once the plan has been carried out. */
+    public List<ReachabilityCheck> after(Clients clients) {
+        return walks(AppliedPlan.of(snapshot.topology(), plan.changes()), clients);
+    }
+
+    private List<ReachabilityCheck> walks(Topology topology, Clients clients) {
+        return snapshot.vips().stream()
+                .map(vip -> ReachabilityCheck.of(topology, snapshot.access(), owner, vip, clients))
+                .toList();
+    }
+
+    private static EniId interfaceOf(Topology topology, String node) {
+        List<EniId> found = topology.enis().stream()
+                .filter(eni -> eni.node().filter(node::equals).isPresent()
+                        || eni.id().value().equals(node))
+                .map(Eni::id)
+                .toList();
+        if (found.size() == 1) {
+            return found.getFirst();
+        }
+        if (found.isEmpty()) {
+            String known = topology.enis().stream()
+                    .flatMap(eni -> eni.node().stream())
+                    .collect(Collectors.toCollection(TreeSet::new))
+                    .stream()
+                    .collect(Collectors.joining(" "));
+            throw new IllegalArgumentException(
+                    "the snapshot has no node " + node + (known.isEmpty() ? "" : "; it has " + known));
+        }
+        throw new IllegalArgumentException("node " + node + " has several interfaces, "
+                + found.stream().map(EniId::value).collect(Collectors.joining(", ")) + "; name one of these instead");
+    }
+}
