@@ -73,34 +73,22 @@ public final class NodeAdmin implements AdminService {
     private final PeerRequests peers;
     private final NodeAudit audit;
 
-    public NodeAdmin(
-            NodeId self,
-            MemberCommands members,
-            UpgradeProgress upgrade,
-            ClusterBootstrap bootstrap,
-            ReplicatedState replicatedState,
-            ConsensusLog log,
-            KitHosts kitHosts,
-            ScriptsDirectory scripts,
-            Supplier<NodeReport> report,
-            Supplier<AdminReply.Configured> configured,
-            PluginChanges plugins,
-            PreflightMonitor preflights,
-            NodeHistory history,
-            PeerRequests peers,
-            NodeAudit audit) {
-        this.self = self;
-        this.members = members;
-        this.upgrade = upgrade;
-        this.bootstrap = bootstrap;
-        this.replicatedState = replicatedState;
-        this.log = log;
-        this.kitHosts = kitHosts;
-        this.scripts = scripts;
-        this.report = report;
-        this.configured = configured;
-        this.plugins = plugins;
-        this.preflights = preflights;
+    NodeAdmin(AdminWiring parts, NodeHistory history, PeerRequests peers, NodeAudit audit) {
+        var node = parts.node();
+        self = node.self();
+        members = parts.membership().commands();
+        upgrade = parts.monitoring().upgrade();
+        bootstrap = parts.membership().bootstrap();
+        replicatedState = node.replicatedState();
+        log = node.log();
+        kitHosts = parts.monitoring().executor().kitHosts();
+        scripts = parts.kits().scripts();
+        report = parts.monitoring()::report;
+        configured = () -> new AdminReply.Configured(
+                TimingInForce.explain(node.settings(), node.state()),
+                node.settings().configurationText());
+        plugins = parts.kits().plugins();
+        preflights = parts.checks().preflights();
         this.history = history;
         this.peers = peers;
         this.audit = audit;

@@ -1,0 +1,58 @@
+package io.genericark.node.checks;
+
+import io.genericark.node.common.NodeContext;
+import io.genericark.node.execution.KitHosts;
+import io.genericark.rehearsal.RehearsalFile;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.concurrent.Executors;
+
+/** Schedules the periodic checks. Operators can ask for preflights and rehearsals, too. */
+public record ChecksWiring(PreflightMonitor preflights, RehearsalScheduler rehearsals) {
+
+    public static ChecksWiring open(NodeContext node, KitHosts kitHosts) {
+        var self = node.self();
+        var settings = node.settings();
+        var state = node.replicatedState();
+        var preflights = new PreflightMonitor(
+                self,
+                settings.preflightInterval(),
+                new NodePreflights(self, state, kitHosts, node.log()),
+                node.clocks()::bootNanos);
+        node.every(settings.preflightInterval(), "preflights", preflights::tick);
+        var standbys = new StandbyMonitor(
+                self,
+                settings.standbyInterval(),
+                new NodeStandbys(self, state, kitHosts, node.problems()),
+                node.clocks()::bootNanos);
+        node.every(settings.standbyInterval(), "standby checks", standbys::tick);
+        var data = new DataMonitor(self, new NodeData(state, kitHosts, node.log(), node.problems()));
+        node.every(DataMonitor.INTERVAL, "data checks", data::tick);
+        var fencing = new FencingMonitor(
+                self,
+                settings.preflightInterval(),
+                new NodeFencing(state, kitHosts, node.log()),
+                node.clocks()::bootNanos);
+        node.every(settings.preflightInterval(), "fencing checks", fencing::tick);
+        return new ChecksWiring(preflights, openRehearsals(node, kitHosts));
+    }
+
+    private static RehearsalScheduler openRehearsals(NodeContext node, KitHosts kitHosts) {
+        var file = new RehearsalFile(node.directory());
+        var thread = Executors.newSingleThreadExecutor(
+                Thread.ofVirtual().name("rehearsal").factory());
+        node.open(thread::shutdownNow);
+        var rehearsals = new RehearsalScheduler(
+                node.self(),
+                node.settings().rehearsalTime(),
+                node::state,
+                new KitRehearsals(node.self(), node::state, kitHosts),
+                file.read(),
+                file::write,
+                () -> Instant.ofEpochMilli(node.clocks().wallMillis()).atZone(ZoneId.systemDefault()),
+                thread);
+        node.problems().ask(rehearsals::problems);
+        node.every(RehearsalScheduler.AGAIN, "rehearsals", rehearsals::tick);
+        return rehearsals;
+    }
+}

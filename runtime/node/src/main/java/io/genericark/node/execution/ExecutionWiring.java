@@ -1,0 +1,65 @@
+package io.genericark.node.execution;
+
+import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.guard.Guard;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.node.common.NodeContext;
+import io.genericark.node.common.NodeSettings;
+import io.genericark.node.common.TimingInForce;
+import io.genericark.timing.DelayMeter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Starts the guard and the kit-host, and keeps both in line with the replicated state. */
+public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
+
+    public static ExecutionWiring open(NodeContext node, DelayMeter meter) throws IOException {
+        Files.createDirectories(node.settings().runDir());
+        ReleaseDirectory.prepare(node.settings());
+        var reporter = new KitReporter(node.events()::post);
+        var notices = new GuardNotices(node.clocks()::bootNanos);
+        var executor = node.open(executor(node, reporter, notices, meter));
+        node.replicatedState().onState(state -> follow(node.settings(), executor, state));
+        node.problems().ask(notices::problems);
+        node.problems().ask(executor::problems);
+        return new ExecutionWiring(executor, reporter);
+    }
+
+    public KitHosts kitHosts() {
+        return executor.kitHosts();
+    }
+
+    private static NodeExecutor executor(NodeContext node, KitReporter reporter, GuardNotices notices, DelayMeter meter)
+            throws IOException {
+        var settings = node.settings();
+        var events = node.events();
+        var guard = ChildProcessSettings.guard(settings);
+        var kitHost = ChildProcessSettings.kitHost(settings);
+        if (settings.members().get(settings.self()) == NodeRole.WITNESS) {
+            reporter.ready(FromHost.Ready.NOTHING);
+            return new WitnessExecutor(
+                    new KitHosts(
+                            kitHost, Guard.withoutNode(guard), () -> Long.MIN_VALUE, events::post, reporter::ready),
+                    events::post);
+        }
+        return new GuardedExecutor(guard, kitHost, events::post, reporter::ready, notices::add, meter::guardWasLate);
+    }
+
+    /** The timing in the log applies to the guard and the kits, too; the kits of its resources are warmed up. */
+    private static void follow(NodeSettings settings, NodeExecutor executor, ClusterState state) {
+        var timing = TimingInForce.allowed(settings, state);
+        executor.timing(timing, TimingInForce.longestCallMillis(settings, timing));
+        var kits = state.resources().values().stream()
+                .filter(r -> r.priorities().containsKey(settings.self()))
+                .map(r -> KitCompatibility.bare(r.kit()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (state.fencing() != null) {
+            kits.add(KitCompatibility.bare(state.fencing().settings().kit()));
+        }
+        executor.kitHosts().used(kits);
+    }
+}

@@ -1,0 +1,173 @@
+package io.genericark.node.membership;
+
+import io.genericark.consensus.ConsensusListener;
+import io.genericark.consensus.RatisConsensus;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.durable.FormationFile;
+import io.genericark.heartbeat.HeartbeatPaths;
+import io.genericark.history.HistoryRecorder;
+import io.genericark.node.common.NodeContext;
+import io.genericark.node.common.NodeExit;
+import io.genericark.node.common.TimingInForce;
+import io.genericark.node.common.WatchdogTimeout;
+import io.genericark.store.voter.PeerId;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node as a member: its identity, its place in the consensus log, and the changes of the cluster that it takes part in. */
+public final class MembershipWiring {
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipWiring.class);
+
+    private final NodeContext node;
+    private final Consumer<NodeExit> end;
+    private final OwnIncarnations incarnations;
+    private final OwnRemoval removal;
+    private final NodeStore store;
+    private final OlderPeers olderPeers = new OlderPeers();
+    private final ClusterBootstrap bootstrap;
+
+    /** @param end ends the node */
+    public MembershipWiring(
+            NodeContext node,
+            OwnIncarnations incarnations,
+            PeerVersions versions,
+            HistoryRecorder history,
+            Consumer<NodeExit> end)
+            throws IOException {
+        this.node = node;
+        this.end = end;
+        this.incarnations = incarnations;
+        removal = new OwnRemoval(node.self(), node.replicatedState(), node.log());
+        store = new NodeStore(node.settings(), node.clocks()::bootNanos, node.events()::post);
+        bootstrap = node.open(bootstrap(versions, history));
+    }
+
+    private ClusterBootstrap bootstrap(PeerVersions versions, HistoryRecorder history) throws IOException {
+        var settings = node.settings();
+        return new ClusterBootstrap(
+                settings,
+                incarnations,
+                new FormationFile(node.directory(), ConsensusSetup.logDirectory(settings)),
+                new ClusterBootstrap.Surroundings(
+                        node.replicatedState(),
+                        node.log(),
+                        store,
+                        versions,
+                        node.problems(),
+                        node.clocks()::bootNanos,
+                        (formation, own) -> {
+                            history.follow(formation);
+                            node.log()
+                                    .begin(RatisConsensus.start(
+                                            store.join(ConsensusSetup.settings(settings, formation, own.entry()), own),
+                                            node.replicatedState(),
+                                            new FromConsensus()));
+                        },
+                        this::fail));
+    }
+
+    /** Founds or joins the cluster through these paths. */
+    public void start(HeartbeatPaths paths) throws IOException {
+        var settings = node.settings();
+        var log = node.open(node.log());
+        node.open(store); // closed first: then the log waits for no answer of it
+        node.replicatedState().onState(this::stopWhenRemoved);
+        node.replicatedState().onState(bootstrap::follow);
+        node.every(
+                LeadershipTransfer.INTERVAL, "leadership", new LeadershipTransfer(node.self(), node::state, log)::tick);
+        bootstrap.start(paths::send);
+        var problems = node.problems();
+        problems.ask(log::problems);
+        problems.ask(() -> olderPeers.find(node.clocks().bootNanos()));
+        problems.ask(() -> TimingInForce.problems(settings, node.state()));
+        problems.ask(() -> MembersInForce.problems(settings, node.state()));
+        problems.ask(() -> store.problems(node.state()));
+        settings.watchdog()
+                .ifPresent(device -> problems.ask(() -> WatchdogTimeout.problems(
+                        device, WatchdogTimeout.SYSFS, TimingInForce.of(settings, node.state()))));
+        var keys =
+                new ClusterKeyMonitor(settings, problems, () -> log.consensus().ifPresent(RatisConsensus::keysChanged));
+        node.every(ClusterKeyMonitor.INTERVAL, "cluster key", keys::tick);
+        node.every(TimingAnswers.INTERVAL, "timing", new TimingAnswers(settings, node::state, log::propose)::tick);
+    }
+
+    public OwnIncarnations incarnations() {
+        return incarnations;
+    }
+
+    public OwnRemoval removal() {
+        return removal;
+    }
+
+    public NodeStore store() {
+        return store;
+    }
+
+    public OlderPeers olderPeers() {
+        return olderPeers;
+    }
+
+    public ClusterBootstrap bootstrap() {
+        return bootstrap;
+    }
+
+    public MemberCommands commands() {
+        return new MemberCommands(
+                node.settings(), node::state, new StoreMaker(node.settings(), node::state, store::unusable));
+    }
+
+    /** An operator removes this node: its resources move to other nodes first, as at every stop. */
+    private void stopWhenRemoved(ClusterState state) {
+        if (removal.begins(state)) {
+            LOG.warn("an operator removes {} from the cluster: it hands over its resources and stops", node.self());
+            node.events().post(new NodeEvent.StopRequested());
+        }
+    }
+
+    /** Ends the node after it has released its resources. */
+    public void endCleanly() {
+        var own = node.state().nodes().get(node.self());
+        var left = own != null && own.presence() == MembershipState.LEFT;
+        var unprotected = !UnprotectedServices.on(node.state(), node.self()).isEmpty();
+        end.accept(new NodeExit(
+                NodeExit.Kind.STOPPED,
+                node.self()
+                        + (unprotected
+                                ? " stopped; its services keep running, unprotected until it is started again"
+                                : left ? " left the cluster cleanly" : " stopped; none of its resources run here")
+                        + removal.words()));
+    }
+
+    private void fail(NodeExit.Kind kind, String why) {
+        LOG.error("{}", why);
+        end.accept(new NodeExit(kind, why));
+    }
+
+    private final class FromConsensus implements ConsensusListener {
+        private final AtomicReference<@Nullable PeerId> logged = new AtomicReference<>();
+
+        /** A follower whose leader is late finds the same one again and again. */
+        @Override
+        public void leaderChanged(PeerId leader) {
+            if (!leader.equals(logged.getAndSet(leader))) {
+                LOG.info("{} is the consensus leader", leader);
+            }
+        }
+
+        @Override
+        public void failed(String reason) {
+            if (removal.isDone()) {
+                endCleanly();
+                return;
+            }
+            fail(NodeExit.Kind.HALTED, reason);
+        }
+    }
+}

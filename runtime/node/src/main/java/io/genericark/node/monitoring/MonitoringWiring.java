@@ -1,0 +1,66 @@
+package io.genericark.node.monitoring;
+
+import io.genericark.admin.NodeReport;
+import io.genericark.build.Version;
+import io.genericark.core.node.NodeView;
+import io.genericark.heartbeat.HeartbeatPaths;
+import io.genericark.node.common.NodeContext;
+import io.genericark.node.common.NodeProblems;
+import io.genericark.node.execution.NodeExecutor;
+import io.genericark.node.membership.PeerVersions;
+import io.genericark.node.membership.UpgradeProgress;
+import java.util.function.Supplier;
+
+/** Makes the report of this node, and opens what tells the outside: problems, alerts, metrics. */
+public record MonitoringWiring(
+        NodeContext node,
+        Supplier<NodeView> view,
+        HeartbeatPaths paths,
+        NodeExecutor executor,
+        PeerVersions versions,
+        UpgradeProgress upgrade) {
+
+    public void open() {
+        node.every(NodeProblems.INTERVAL, "problems", node.problems()::tellWhatIsNew);
+        openAlertsAndReboots();
+        var metrics = node.open(
+                new NodeMetrics(node.settings(), node::state, this::report, paths::statistics, node.clocks()));
+        node.replicatedState().onCommand(metrics::applied);
+        node.problems().ask(metrics::problems);
+    }
+
+    /** A reboot waits for its alert. Without a lease, this node's state may be outdated. */
+    private void openAlertsAndReboots() {
+        var settings = node.settings();
+        var reboots = new RebootEscalation(
+                node.self(),
+                new RebootCommand(settings.rebootCommand(), node.directory(), settings.runDir()),
+                node.clocks()::bootNanos);
+        var alerts = node.open(new NodeAlerts(
+                settings, node.replicatedState(), node.problems(), paths, node.clocks(), view, reboots::reason));
+        node.problems().ask(reboots::problems);
+        node.every(RebootEscalation.INTERVAL, "reboots", () -> {
+            var now = view.get();
+            if (now.isCurrent() && now.lease().runs(node.clocks().bootNanos())) {
+                reboots.tick(now.cluster(), alerts::hasTold);
+            }
+        });
+    }
+
+    /** How this node is now. */
+    public NodeReport report() {
+        return new NodeReports(
+                        view.get(),
+                        node.log().view(),
+                        paths.statistics(),
+                        versions,
+                        node.clocks().bootNanos())
+                .report(
+                        Version.TEXT,
+                        executor.renewals(),
+                        executor.guardState(),
+                        executor.kitHosts().state(),
+                        node.problems().all(),
+                        upgrade.text());
+    }
+}

@@ -1,0 +1,131 @@
+package io.genericark.node.network;
+
+import io.genericark.core.node.NodeView;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Reconfiguration;
+import io.genericark.heartbeat.HeartbeatPaths;
+import io.genericark.node.common.MemberAddresses;
+import io.genericark.node.common.NodeContext;
+import io.genericark.node.execution.NodeExecutor;
+import io.genericark.node.membership.MembershipWiring;
+import io.genericark.node.membership.PeerVersions;
+import io.genericark.store.voter.PeerId;
+import io.genericark.timing.DelayMeter;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Opens the communication paths, and keeps heartbeats, consensus and the last will on the peers' current addresses. */
+public final class NetworkWiring {
+    private final NodeContext node;
+    private final DelayMeter meter;
+    private final HeartbeatPaths paths;
+    private final ConsensusRoutes routes = new ConsensusRoutes();
+    private volatile Reconfiguration reached = Reconfiguration.NONE;
+
+    private NetworkWiring(NodeContext node, DelayMeter meter, HeartbeatPaths paths) {
+        this.node = node;
+        this.meter = meter;
+        this.paths = paths;
+    }
+
+    /** Opens the paths, and has the node found or join its cluster through them. */
+    public static NetworkWiring open(
+            NodeContext node,
+            MembershipWiring membership,
+            NodeExecutor executor,
+            PeerVersions versions,
+            DelayMeter meter)
+            throws IOException {
+        var settings = node.settings();
+        var paths = node.open(HeartbeatPaths.open(
+                new HeartbeatPaths.Self(node.self().value(), settings.cluster(), settings.keys()),
+                settings.paths(),
+                node.clocks()::bootNanos,
+                new IncomingDatagrams(
+                        node.self(),
+                        node.replicatedState(),
+                        membership.olderPeers(),
+                        membership.removal(),
+                        versions,
+                        meter,
+                        membership.bootstrap()::hear,
+                        node.events()::post)));
+        var network = new NetworkWiring(node, meter, paths);
+        node.replicatedState().onState(network::reach);
+        var will = new LastWillUpdater(settings, node::state, membership.incarnations()::newest, paths, executor);
+        node.replicatedState().onState(_ -> will.update());
+        membership.start(paths);
+        network.reach(node.state());
+        node.every(Duration.ofSeconds(1), "consensus routes", network::connect);
+        node.every(LastWillUpdater.INTERVAL, "last will", will::update);
+        var remote =
+                new RemoteHosts(node.self(), settings.tcpRemote(), TcpProbe::answers, node::state, node.log()::propose);
+        node.problems().ask(remote::problems);
+        node.every(remote.interval(), "remote hosts", remote::tick);
+        return network;
+    }
+
+    public HeartbeatPaths paths() {
+        return paths;
+    }
+
+    /** The paths as a port of the loop. */
+    public UdpPaths port() {
+        return new UdpPaths(
+                node.self().value(),
+                paths,
+                () -> node.state().index(),
+                round -> meter.sent(
+                        round, TimeUnit.NANOSECONDS.toMillis(node.clocks().bootNanos())));
+    }
+
+    /** Reports the peers and paths that the loop does not hear. */
+    public void watch(Supplier<NodeView> view) {
+        var ports = node.settings().paths().stream()
+                .map(path -> path.local().getPort() + "/udp")
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        var heartbeats = new HeartbeatProblems(ports);
+        node.problems()
+                .ask(() -> heartbeats.find(
+                        view.get(), paths.statistics(), node.clocks().bootNanos()));
+    }
+
+    /** Heartbeats and consensus use the addresses in the state, as soon as this node knows it. */
+    private void reach(ClusterState state) {
+        var consensus = node.log().consensus();
+        if (state.isFormed() && (consensus.isEmpty() || !state.reconfiguration().equals(reached))) {
+            var members = MemberAddresses.inForce(node.settings(), state);
+            for (var path = 0; path < node.settings().paths().size(); path++) {
+                paths.peers(path, MemberAddresses.onPath(members, node.self(), path));
+            }
+            connect();
+            if (consensus.isPresent()) {
+                reached = state.reconfiguration();
+            }
+        }
+    }
+
+    /** Consensus uses a communication path on which heartbeats arrive. */
+    private synchronized void connect() {
+        var state = node.state();
+        var now = node.clocks().bootNanos();
+        var statistics = paths.statistics();
+        node.log().consensus().filter(running -> state.isFormed()).ifPresent(consensus -> {
+            var peers = new HashMap<PeerId, List<InetSocketAddress>>();
+            routes.of(
+                            MemberAddresses.inForce(node.settings(), state),
+                            (peer, path) -> statistics
+                                    .get(path)
+                                    .isHeard(peer.value(), now, state.timing().leaseNanos()))
+                    .forEach((peer, addresses) -> peers.put(new PeerId(peer.value()), addresses));
+            consensus.addresses(peers);
+        });
+    }
+}
