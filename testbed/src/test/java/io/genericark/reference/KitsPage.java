@@ -1,5 +1,6 @@
 package io.genericark.reference;
 
+import io.genericark.api.Ability;
 import io.genericark.authoring.KitPage;
 import io.genericark.kitclient.protocol.KitInfo;
 import java.nio.file.Files;
@@ -36,13 +37,24 @@ final class KitsPage {
         return new ReferencePage("kits.md", "the descriptors of the kits", INTRODUCTION + index + sections);
     }
 
+    /** A kit that only fences is not used for resources, so their actions and commands do not apply. */
+    private static String page(KitInfo kit) {
+        var page = KitPage.of(kit);
+        if (!kit.abilities().contains(Ability.FENCE) || kit.abilities().contains(Ability.QUICK_CHECK)) {
+            return page;
+        }
+        return page.replaceFirst("(?s)## Actions.*?It also supports", "It supports")
+                .replaceFirst("ark kit test .*\nark resource create TAG --kit ", "ark cluster set fencing ")
+                .replace(" --param ", " NODE/");
+    }
+
     /** Only the kit's name stays a heading, so that its anchor is stable. The version would change with every release. */
     private static String section(KitInfo kit) {
         var name = kit.descriptor().name();
         var guide = "kits/" + name + ".md";
         var hasGuide = Files.exists(ReferencePage.ROOT.resolve("docs").resolve(guide));
         return "#"
-                + KitPage.of(kit)
+                + page(kit)
                         .replaceFirst(
                                 "(?m)^Version .*\n\n",
                                 hasGuide ? "See also [how " + name + " works](../" + guide + ").\n\n" : "")

@@ -55,6 +55,13 @@ final class ResourceCreateCommand implements Callable<Integer> {
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "the same, as an option; may be repeated")
+    private Map<String, String> named = new LinkedHashMap<>();
+
+    @Option(
             names = "--kit",
             required = true,
             paramLabel = "KIT",
@@ -64,13 +71,6 @@ final class ResourceCreateCommand implements Callable<Integer> {
 
     @Option(names = "--id", paramLabel = "ID", description = "the id that the kit uses for it; default: the tag")
     private @Nullable String id;
-
-    @Option(
-            names = "--param",
-            paramLabel = "NAME=VALUE",
-            completionCandidates = ParameterNames.class,
-            description = "the same, as an option; may be repeated")
-    private Map<String, String> named = new LinkedHashMap<>();
 
     @Option(
             names = "--extend",

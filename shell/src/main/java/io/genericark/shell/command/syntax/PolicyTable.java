@@ -97,7 +97,7 @@ public final class PolicyTable {
                             """
             Whether the node tries to repair a failed resource before it fails over.
             With `on`, the node first runs the kit's `recover`, if the kit has one. With `off`, a failed resource fails over
-            at once, and `ark vip repair` is refused."""),
+            at once, the node does not repair drift such as a changed route, and `ark vip repair` is refused."""),
                     new Row<>("switchback", PolicyType.oneOf(Switchback.class), Policy::switchback, Policy::with, """
             Whether the hierarchy moves back when a node with a better priority returns.
             The policy of the topmost resource applies to the whole hierarchy.
@@ -115,7 +115,7 @@ public final class PolicyTable {
                             Policy::with,
                             """
             Whether the resource may move to a node that has a different copy of its kit.
-            The cluster compares each node's kit with the kit that last ran the resource. `ark kit list` shows differences.
+            The cluster compares each node's kit with the kit that last ran the resource. `ark kit list --nodes` shows differences.
 
             - `avoid`: such a node gets the resource only if no other node can take it.
             - `refuse`: such a node never gets the resource, even if the service then stays down.
