@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.authoring.Scratch;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Loads the shipped scripts and the jars of the distribution in a kit-host. */
-@Tag("ci")
 class KitsPageIT {
     @Test
     void theKitsPageIsCurrent() throws Exception {
