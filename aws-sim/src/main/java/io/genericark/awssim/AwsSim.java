@@ -5,6 +5,7 @@ import io.genericark.awssim.directconnect.DirectConnectService;
 import io.genericark.awssim.ec2.Ec2Service;
 import io.genericark.awssim.elbv2.Elbv2Service;
 import io.genericark.awssim.faults.CallLog;
+import io.genericark.awssim.faults.FaultEffect;
 import io.genericark.awssim.faults.Faults;
 import io.genericark.awssim.faults.RequestQuota;
 import io.genericark.awssim.http.AwsService;
@@ -14,16 +15,19 @@ import io.genericark.awssim.iam.IamService;
 import io.genericark.awssim.imds.Imds;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.route53.ResolverService;
 import io.genericark.awssim.route53.Route53Service;
 import io.genericark.awssim.s3.S3Service;
 import io.genericark.awssim.sts.StsService;
 import io.genericark.awssim.world.AwsWorld;
+import io.genericark.awssim.world.Outages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -140,5 +144,27 @@ public final class AwsSim implements AutoCloseable {
         server.stop(0);
         faults.clear();
         executor.shutdownNow();
+    }
+
+    /** Looks up the active packet faults for the world. Thread-safe. */
+    record FaultyPaths(Faults faults) implements Outages {
+        @Override
+        public boolean isIsolated(String region) {
+            return faults.onTraffic(region).contains(new FaultEffect.Isolated());
+        }
+
+        @Override
+        public boolean isCut(String region, TransitAttachmentId peering) {
+            return faults.onTraffic(region).contains(new FaultEffect.Cut(peering.value()));
+        }
+
+        /** The longest of several. */
+        @Override
+        public Duration convergence(String region) {
+            return faults.onTraffic(region).stream()
+                    .filter(FaultEffect.SlowRoutes.class::isInstance)
+                    .map(effect -> ((FaultEffect.SlowRoutes) effect).delay())
+                    .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) < 0 ? other : one);
+        }
     }
 }

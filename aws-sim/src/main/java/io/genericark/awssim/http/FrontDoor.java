@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -184,5 +186,44 @@ public final class FrontDoor implements HttpHandler {
     private Optional<Answer> decided(CallNumber number, Outcome outcome) {
         log.decided(number, clock.instant(), outcome, "");
         return Optional.empty();
+    }
+
+    /** The message of an injected error; AWS's own text for well-known errors. */
+    static final class InjectedText {
+        private InjectedText() {}
+
+        static String of(String code) {
+            return switch (code) {
+                case "RequestLimitExceeded" -> "Request limit exceeded.";
+                case "UnauthorizedOperation" -> "You are not authorized to perform this operation.";
+                case "InternalError" -> "An internal error has occurred";
+                case "Unavailable" -> "The service is unavailable. Please try again shortly.";
+                case "SlowDown" -> "Please reduce your request rate.";
+                case "ConditionalRequestConflict" ->
+                    "The conditional request cannot succeed due to a conflicting operation against this resource.";
+                case "ExpiredToken", "RequestExpired" -> "The security token included in the request is expired";
+                default -> "Injected fault";
+            };
+        }
+    }
+
+    /**
+     * Waits, in real time, for a delay to pass or for the faults to be cleared. An interrupt, which means that the simulator
+     * ends, ends the wait too.
+     */
+    static final class Waiting {
+        private Waiting() {}
+
+        static void until(CountDownLatch cleared, Duration atMost) {
+            try {
+                cleared.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        static void until(CountDownLatch cleared) {
+            until(cleared, Duration.ofDays(1));
+        }
     }
 }

@@ -1,7 +1,10 @@
 package io.genericark.core.history;
 
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.FailedCheck;
 import io.genericark.core.state.ClusterState;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Derives operations from the commands of the log: a pure function, so that every node derives the same ones.
@@ -27,5 +30,30 @@ public final class HistoryMachine {
     /** After commands that are not known, which led to this state. */
     public static HistoryUpdate resume(OpenOperations open, ClusterState state, long atMillis) {
         return MissedCommands.resume(open, state, atMillis);
+    }
+
+    /** Remembers the failed checks of a resource that is in service still: if it fails for good, they are where that began. */
+    static final class FailedChecks {
+        private FailedChecks() {}
+
+        static void note(HistoryStep step) {
+            note(step, step.applied.submission().command());
+        }
+
+        private static void note(HistoryStep step, Command command) {
+            if (command instanceof Command.Batch batch) {
+                batch.commands().forEach(each -> note(step, each));
+            } else if (command instanceof Command.Report report) {
+                var status = step.applied.after().statusOf(report.tag(), report.node());
+                if (status.state().inService() && FailedCheck.isNoted(status.note())) {
+                    var before = step.failedChecks.getOrDefault(report.tag(), Steps.NONE);
+                    step.failedChecks.put(
+                            report.tag(),
+                            before.plus(step.events(Set.of(report.tag().value()))));
+                } else {
+                    step.failedChecks.remove(report.tag());
+                }
+            }
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;
@@ -16,26 +16,20 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "help", description = "Lists all commands, or shows help for one.")
-final class HelpCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class HelpCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", arity = "0..*")
     private List<String> path = new ArrayList<>();
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    HelpCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         var command = Objects.requireNonNull(spec).root().commandLine();
         var ofShell = path.size() == 1 ? ShellCommand.of(path.getFirst()) : Optional.<ShellCommand>empty();
         if (ofShell.isPresent()) {
-            ark.console().out().print(ofShell.get().help());
-            ark.console().out().flush();
+            ark().console().out().print(ofShell.get().help());
+            ark().console().out().flush();
             return Exit.OK.code();
         }
         for (var name : path) {
@@ -50,8 +44,8 @@ final class HelpCommand implements Callable<Integer> {
             }
             command = next;
         }
-        command.usage(ark.console().out());
-        ark.console().out().flush();
+        command.usage(ark().console().out());
+        ark().console().out().flush();
         return Exit.OK.code();
     }
 }

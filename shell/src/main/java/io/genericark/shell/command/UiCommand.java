@@ -1,7 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.ui.PageApi;
@@ -26,10 +26,8 @@ import picocli.CommandLine.Option;
             "Serves a page that shows the cluster in the browser, until Ctrl-C.",
             "Prints a link that works once and carries your rights. Any address other than loopback needs TLS."
         })
-final class UiCommand implements Callable<Integer> {
+final class UiCommand extends Subcommand implements Callable<Integer> {
     private static final int HIGHEST_PORT = 65_535;
-
-    private final Ark ark;
 
     @Option(names = "--listen", paramLabel = "ADDRESS", description = "the address to listen on; default: 127.0.0.1")
     private String listen = "127.0.0.1";
@@ -52,16 +50,12 @@ final class UiCommand implements Callable<Integer> {
     @Option(names = "--read-only", description = "the page changes nothing, whatever your rights are")
     private boolean readOnly;
 
-    UiCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         var address = address();
-        var node = ark.node();
+        var node = ark().node();
         node.snapshot(); // a wrong socket is reported here, not in the browser
-        var time = ark.console().time();
+        var time = ark().console().time();
         var api = new PageApi(
                 () -> node,
                 new PageCommands(),
@@ -69,9 +63,9 @@ final class UiCommand implements Callable<Integer> {
                 Optional.empty(),
                 time);
         try (var _ = PageServer.start(address, api, time, this::announce)) {
-            ark.tell(
-                    "The link works once and carries your rights; the next one appears when it is used. Ctrl-C ends the"
-                            + " page.");
+            ark().tell(
+                            "The link works once and carries your rights; the next one appears when it is used. Ctrl-C ends the"
+                                    + " page.");
             new CountDownLatch(1).await();
         } catch (IOException e) {
             throw new CommandFailure(
@@ -79,14 +73,14 @@ final class UiCommand implements Callable<Integer> {
                     Message.of(
                             "cannot listen on {}, port {}: {}. Next: ark ui --port 0", listen, port, e.getMessage()));
         } catch (InterruptedException ctrlC) {
-            ark.tell("the page is no longer served");
+            ark().tell("the page is no longer served");
         }
         return Exit.OK.code();
     }
 
     private void announce(URI link) {
-        ark.console().out().println(link);
-        ark.console().out().flush();
+        ark().console().out().println(link);
+        ark().console().out().flush();
     }
 
     private PageServer.Address address() {

@@ -139,4 +139,29 @@ final class Wire implements AutoCloseable {
             connections.forEach(Wire::quietly);
         }
     }
+
+    /** Lets traffic pass, or holds it up. Thread-safe. */
+    static final class Gate {
+        private boolean open = true;
+
+        synchronized boolean isOpen() {
+            return open;
+        }
+
+        synchronized void open() {
+            open = true;
+            notifyAll();
+        }
+
+        synchronized void shut() {
+            open = false;
+        }
+
+        /** Returns when the gate is open. */
+        synchronized void pass() throws InterruptedException {
+            while (!open) {
+                wait();
+            }
+        }
+    }
 }

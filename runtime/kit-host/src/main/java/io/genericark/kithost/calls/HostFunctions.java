@@ -145,4 +145,12 @@ public final class HostFunctions {
         ctx.letGo(new LetGoStep(argv));
         return null;
     }
+
+    /** One call into the host: takes arguments, returns a value that Jackson can write. Blocks, and returns when interrupted. */
+    interface HostCall {
+
+        /** Returns the result; null for none. */
+        @Nullable
+        Object answer(JsonNode arguments) throws KitException, IOException, InterruptedException;
+    }
 }

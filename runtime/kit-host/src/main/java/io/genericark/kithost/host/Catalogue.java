@@ -13,6 +13,9 @@ import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.kithost.jar.JarKits;
 import io.genericark.kithost.script.ScriptKits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -191,5 +194,21 @@ public final class Catalogue {
     /** Not every name is a valid {@link Path} once it is text. */
     private static String fileName(String file) {
         return file.substring(file.lastIndexOf('/') + 1);
+    }
+
+    /** The IAM policy that a kit needs, from its jar: {@code META-INF/ark/iam/NAME.json}. */
+    static final class IamPolicy {
+
+        private IamPolicy() {}
+
+        /** Returns the policy; empty when there is none. */
+        static String of(RecoveryKit kit) {
+            String file = "/META-INF/ark/iam/" + kit.descriptor().name() + ".json";
+            try (var in = kit.getClass().getResourceAsStream(file)) {
+                return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

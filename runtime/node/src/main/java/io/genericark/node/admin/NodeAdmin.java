@@ -52,7 +52,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Answers administrators' requests. Blocks the connection's own thread, never the node's. */
-public final class NodeAdmin implements AdminService {
+final class NodeAdmin implements AdminService {
     private static final Duration SEEN_HERE_WITHIN = Duration.ofSeconds(2);
     private static final long LONGEST_WAIT_MILLIS = 60_000;
     private static final long LONGEST_DESCRIPTION_SECONDS = 30;

@@ -11,14 +11,14 @@ import io.genericark.history.HistoryRecorder;
 import java.util.function.UnaryOperator;
 
 /** Answers requests for operations. Blocks on the disk. */
-public final class NodeHistory {
+final class NodeHistory {
     /** A node has little memory. */
     private static final int MOST = 1_000;
 
     private final NodeId self;
     private final HistoryRecorder history;
 
-    public NodeHistory(NodeId self, HistoryRecorder history) {
+    NodeHistory(NodeId self, HistoryRecorder history) {
         this.self = self;
         this.history = history;
     }

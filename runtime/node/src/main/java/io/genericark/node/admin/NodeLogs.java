@@ -22,7 +22,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** The log, the audit trail and the measured delays of this node. Blocks on the disk. */
-public final class NodeLogs {
+final class NodeLogs {
     private static final int MOST_LINES = 10_000;
     private static final int MOST_ENTRIES = 1_000;
 
@@ -32,7 +32,7 @@ public final class NodeLogs {
     private final AuditTrail trail;
     private final LongFunction<Delays> delaysSince;
 
-    public NodeLogs(NodeSettings settings, ReplicatedState replicatedState, DelayHistory delays) {
+    NodeLogs(NodeSettings settings, ReplicatedState replicatedState, DelayHistory delays) {
         this(
                 settings.self(),
                 replicatedState::state,
@@ -55,7 +55,7 @@ public final class NodeLogs {
     }
 
     /** Where this node keeps what it is asked for. */
-    public NodeAudit ofThisNode() {
+    NodeAudit ofThisNode() {
         return new NodeAudit(self, trail);
     }
 

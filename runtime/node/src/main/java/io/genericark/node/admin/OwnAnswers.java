@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What this node answers to requests that name it, whichever node they were given to. */
-public record OwnAnswers(
+record OwnAnswers(
         NodeLogs logs, RehearsalScheduler rehearsals, Supplier<NodeReport> report, Consumer<NodeEvent> events) {
-    public AdminReply answer(AdminRequest.ToNode request) {
+    AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);
             case AdminRequest.Audit asked -> logs.audit(asked);

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 
 /** Takes a request to the node that it names, and answers those that other nodes pass on. Blocks for a short time. */
-public final class PeerRequests {
+final class PeerRequests {
     private final NodeId self;
     private final Supplier<ClusterState> state;
     private final Peers peers;
@@ -26,7 +26,7 @@ public final class PeerRequests {
     }
 
     /** @param own answers for this node, without waiting for kits or for the cluster */
-    public PeerRequests(
+    PeerRequests(
             NodeId self, Supplier<ClusterState> state, Peers peers, Function<AdminRequest.ToNode, AdminReply> own) {
         this.self = self;
         this.state = state;
@@ -56,7 +56,7 @@ public final class PeerRequests {
     }
 
     /** The answer to another node's question. */
-    public byte[] answer(byte[] question) {
+    byte[] answer(byte[] question) {
         return AdminJson.line(answer(new String(question, UTF_8))).getBytes(UTF_8);
     }
 

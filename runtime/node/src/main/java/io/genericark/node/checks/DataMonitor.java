@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Has the kits of this node's services check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
 public record DataMonitor(NodeId self, Outside outside) {
-    public static final Duration INTERVAL = Duration.ofSeconds(3);
+    static final Duration INTERVAL = Duration.ofSeconds(3);
 
     /** What this needs of the node. */
     interface Outside {
@@ -62,7 +62,7 @@ public record DataMonitor(NodeId self, Outside outside) {
                         kit.descriptor().name().equals(name) && kit.abilities().contains(Ability.DATA_CHECK));
     }
 
-    public void tick() throws InterruptedException {
+    void tick() throws InterruptedException {
         var state = outside.state();
         var kits = outside.kits();
         var problems = new ArrayList<Diagnostic>();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Has the fencing kit check whether this node could shut each other node down, and reports what it finds to the cluster: at once after a
  * change of the settings, and then from time to time. Changes nothing. For one thread; blocks as long as the kit does.
  */
-public final class FencingMonitor {
+final class FencingMonitor {
     static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
 
     /** A problem is checked again sooner, so that it disappears soon after it is fixed. */
@@ -48,7 +48,7 @@ public final class FencingMonitor {
 
     private record Done(FencingSettings settings, List<NodeId> targets, long dueNanos, List<Diagnostic> problems) {}
 
-    public FencingMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+    FencingMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
@@ -56,7 +56,7 @@ public final class FencingMonitor {
     }
 
     /** Checks if that is due, and reports what the cluster does not know yet. */
-    public void tick() throws InterruptedException {
+    void tick() throws InterruptedException {
         var state = outside.state();
         var fencing = state.fencing();
         var own = state.nodes().get(self);

@@ -19,8 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Rehearses one resource with its kit: the plan of a restore on this node, and the deep preflight. Changes nothing; blocks. */
-public record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHosts)
-        implements RehearsalScheduler.Kits {
+record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHosts) implements RehearsalScheduler.Kits {
     @Override
     public Optional<RehearsalFindings> rehearse(Resource resource) throws InterruptedException {
         if (needsItsChildren(resource)) {

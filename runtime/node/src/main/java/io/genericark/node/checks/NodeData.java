@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** What {@link DataMonitor} needs of a node. */
-public record NodeData(ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log, NodeProblems problems)
+record NodeData(ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log, NodeProblems problems)
         implements DataMonitor.Outside {
 
     @Override

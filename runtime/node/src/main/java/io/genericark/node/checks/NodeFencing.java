@@ -12,7 +12,7 @@ import io.genericark.node.execution.KitHosts;
 import java.util.concurrent.CompletableFuture;
 
 /** What {@link FencingMonitor} needs of a node. */
-public record NodeFencing(ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log)
+record NodeFencing(ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log)
         implements FencingMonitor.Outside {
     @Override
     public ClusterState state() {

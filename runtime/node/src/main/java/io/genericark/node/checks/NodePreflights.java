@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What {@link PreflightMonitor} needs of a node. */
-public record NodePreflights(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log)
+record NodePreflights(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ConsensusLog log)
         implements PreflightMonitor.Outside {
 
     @Override

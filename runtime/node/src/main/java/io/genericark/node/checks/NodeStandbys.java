@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What {@link StandbyMonitor} needs of a node. */
-public record NodeStandbys(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, NodeProblems problems)
+record NodeStandbys(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, NodeProblems problems)
         implements StandbyMonitor.Outside {
 
     @Override

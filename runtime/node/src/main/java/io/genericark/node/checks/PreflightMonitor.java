@@ -62,7 +62,7 @@ public final class PreflightMonitor {
     /** The last preflight of a resource: when the next one is due, and what was found. */
     private record Done(Resource of, long dueNanos, List<Diagnostic> problems, boolean known) {}
 
-    public PreflightMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+    PreflightMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
@@ -70,7 +70,7 @@ public final class PreflightMonitor {
     }
 
     /** Runs the preflights that are due, and reports what the cluster does not know yet. */
-    public void tick() throws InterruptedException {
+    void tick() throws InterruptedException {
         var kits = kits();
         for (var resource : own(r -> isScheduled(r, kits) && isDue(r))) {
             examine(resource);

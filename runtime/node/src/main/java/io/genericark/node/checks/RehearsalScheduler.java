@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RehearsalScheduler {
     /** A problem is checked again this often, so that it disappears soon after it is fixed. */
-    public static final Duration AGAIN = Duration.ofMinutes(5);
+    static final Duration AGAIN = Duration.ofMinutes(5);
 
     /** One missing route may cut off hundreds of subnets, and the cluster's state keeps these texts. */
     private static final int MOST_REPORTED = 5;
@@ -57,7 +57,7 @@ public final class RehearsalScheduler {
         Optional<RehearsalFindings> rehearse(Resource resource) throws InterruptedException;
     }
 
-    public RehearsalScheduler(
+    RehearsalScheduler(
             NodeId self,
             Optional<LocalTime> nightly,
             Supplier<ClusterState> state,
@@ -79,7 +79,7 @@ public final class RehearsalScheduler {
     }
 
     /** Begins what is due. A night on which this node did not run is not made up for. */
-    public synchronized void tick() {
+    synchronized void tick() {
         var now = clock.get();
         if (nightly.map(this::nextAfterLastRound)
                 .filter(due -> !now.isBefore(due))
@@ -172,7 +172,7 @@ public final class RehearsalScheduler {
     }
 
     /** What got worse, except what the preflights have reported already. Does not block. */
-    public List<Diagnostic> problems() {
+    List<Diagnostic> problems() {
         var now = state.get();
         var all = log.latest().stream()
                 .filter(result -> isOwn(now.resources().get(result.tag())))

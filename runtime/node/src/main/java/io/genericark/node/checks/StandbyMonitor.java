@@ -32,7 +32,7 @@ import java.util.function.LongSupplier;
  * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node. For one thread;
  * blocks as long as the kits do.
  */
-public final class StandbyMonitor {
+final class StandbyMonitor {
     /** This long after a placement has changed, its release or restore is done. */
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
@@ -64,7 +64,7 @@ public final class StandbyMonitor {
 
     private record Checked(long dueNanos, List<Diagnostic> problems) {}
 
-    public StandbyMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+    StandbyMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
@@ -72,7 +72,7 @@ public final class StandbyMonitor {
     }
 
     /** Checks what is due, and reports what is known. */
-    public void tick() throws InterruptedException {
+    void tick() throws InterruptedException {
         var state = outside.state();
         observe(state);
         for (var resource : state.resources().values()) {

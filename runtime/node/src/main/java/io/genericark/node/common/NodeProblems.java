@@ -27,7 +27,7 @@ public final class NodeProblems {
     private final TreeMap<String, List<Diagnostic>> bySource = new TreeMap<>();
     private final List<Supplier<List<Diagnostic>>> asked = new CopyOnWriteArrayList<>();
 
-    public NodeProblems(NodeId self, Supplier<ClusterState> state, Consumer<Command> propose) {
+    NodeProblems(NodeId self, Supplier<ClusterState> state, Consumer<Command> propose) {
         this.self = self;
         this.state = state;
         this.propose = propose;

@@ -14,7 +14,7 @@ import java.util.List;
 public final class ChildProcessSettings {
     private ChildProcessSettings() {}
 
-    public static GuardSettings guard(NodeSettings settings) {
+    static GuardSettings guard(NodeSettings settings) {
         return new GuardSettings(
                 settings.marker(),
                 settings.lossAction(),
@@ -47,7 +47,7 @@ public final class ChildProcessSettings {
                 settings.python());
     }
 
-    public static KitHostLaunch kitHost(NodeSettings settings) {
+    static KitHostLaunch kitHost(NodeSettings settings) {
         var host = host(settings);
         var launch = KitHostLaunch.ofThisJvm(host, new ProcessMarker("ARK_GUARD", settings.marker()));
         var options = new ArrayList<>(launch.jvmOptions());

@@ -7,21 +7,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /** Recent notices of the guard, for {@code NodeProblems}: each is shown for an hour. Thread-safe. */
-public final class GuardNotices {
+final class GuardNotices {
     private static final long SHOWN_NANOS = 3_600_000_000_000L;
 
     private final LongSupplier bootNanos;
     private final Map<Diagnostic, Long> heard = new ConcurrentHashMap<>();
 
-    public GuardNotices(LongSupplier bootNanos) {
+    GuardNotices(LongSupplier bootNanos) {
         this.bootNanos = bootNanos;
     }
 
-    public void add(Diagnostic notice) {
+    void add(Diagnostic notice) {
         heard.put(notice, bootNanos.getAsLong());
     }
 
-    public List<Diagnostic> problems() {
+    List<Diagnostic> problems() {
         long now = bootNanos.getAsLong();
         heard.values().removeIf(at -> now - at >= SHOWN_NANOS);
         return heard.entrySet().stream()

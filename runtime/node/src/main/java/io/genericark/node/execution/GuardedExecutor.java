@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p>Orders come from the node's thread and answers from threads of the children; both only take the lock for a moment.
  * Either child is replaced when it ends; while the guard is being replaced, the node runs no resources.
  */
-public final class GuardedExecutor implements NodeExecutor {
+final class GuardedExecutor implements NodeExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedExecutor.class);
 
     private static final long CONFIRMED_WITHIN_SECONDS = 5;
@@ -69,7 +69,7 @@ public final class GuardedExecutor implements NodeExecutor {
     private boolean lettingGo;
     private boolean closed;
 
-    public GuardedExecutor(
+    GuardedExecutor(
             GuardSettings guardSettings,
             KitHostLaunch launch,
             Consumer<NodeEvent> events,

@@ -63,7 +63,7 @@ public final class KitHosts implements FencingAttempts.Host {
      * @param armedUntil until when the guard has confirmed the lease
      * @param onKits receives what a kit-host reports about its kits
      */
-    public KitHosts(
+    KitHosts(
             KitHostLaunch launch,
             ReleaseCommand whenOrphaned,
             LongSupplier armedUntil,
@@ -120,7 +120,7 @@ public final class KitHosts implements FencingAttempts.Host {
     }
 
     /** The kits of all resources that may come to this node. */
-    public synchronized void used(SortedSet<String> kits) {
+    synchronized void used(SortedSet<String> kits) {
         if (used.equals(kits)) {
             return;
         }

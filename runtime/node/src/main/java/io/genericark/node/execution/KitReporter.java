@@ -17,11 +17,11 @@ public final class KitReporter {
     private @Nullable SortedMap<String, KitVersion> kits;
     private SortedMap<String, Long> taken = new TreeMap<>();
 
-    public KitReporter(Consumer<NodeEvent> events) {
+    KitReporter(Consumer<NodeEvent> events) {
         this.events = events;
     }
 
-    public synchronized void ready(FromHost.Ready ready) {
+    synchronized void ready(FromHost.Ready ready) {
         var found = new TreeMap<String, KitVersion>();
         ready.kits()
                 .forEach(k -> found.put(

@@ -14,7 +14,7 @@ import java.util.List;
  * the machine. After a reboot nothing is running any more, and a file that a power failure has damaged must not keep the node from
  * starting.
  */
-public final class ReleaseDirectory {
+final class ReleaseDirectory {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     private ReleaseDirectory() {}
@@ -32,7 +32,7 @@ public final class ReleaseDirectory {
     }
 
     /** Moves steps that an older version left in the run directory, and removes those of earlier boots. */
-    public static void prepare(NodeSettings settings) throws IOException {
+    static void prepare(NodeSettings settings) throws IOException {
         Path now = of(settings);
         new ReleaseFiles(now).adopt(settings.runDir().resolve("letgo"));
         try (var boots = Files.list(all(settings))) {

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
  * A witness never has a resource, so it starts neither guard nor kit-host: there is nothing to release. An action would time out, but only
  * a node that the cluster takes for a voter is told to start one.
  */
-public final class WitnessExecutor implements NodeExecutor {
+final class WitnessExecutor implements NodeExecutor {
     private static final String STATE = "not needed on a witness";
 
     private final KitHosts kitHosts;
     private final Consumer<NodeEvent> events;
 
     /** @param kitHosts is never started, and refuses everything */
-    public WitnessExecutor(KitHosts kitHosts, Consumer<NodeEvent> events) {
+    WitnessExecutor(KitHosts kitHosts, Consumer<NodeEvent> events) {
         this.kitHosts = kitHosts;
         this.events = events;
         kitHosts.leaveOut(STATE);

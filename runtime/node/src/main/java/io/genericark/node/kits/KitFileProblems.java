@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Finds kit files that can no longer be loaded, although a resource that may run on this node needs them. Pure. */
-public final class KitFileProblems {
+final class KitFileProblems {
     private static final Pattern ARCHIVE = Pattern.compile("(?<kit>.+?)(-\\d.*)?\\.(jar|zip)");
 
     private KitFileProblems() {}
 
-    public static List<Diagnostic> of(ClusterState state, NodeId self, List<RefusedFile> refused) {
+    static List<Diagnostic> of(ClusterState state, NodeId self, List<RefusedFile> refused) {
         return refused.stream()
                 .filter(file -> isNeeded(kitOf(file), state, self))
                 .map(file -> Diagnostic.warning(

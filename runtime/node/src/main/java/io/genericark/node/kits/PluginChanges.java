@@ -45,7 +45,7 @@ public final class PluginChanges {
     private final Path work;
     private final ReentrantLock one = new ReentrantLock();
 
-    public PluginChanges(KitHosts kitHosts, Supplier<ClusterState> state, PluginDirectories plugins, Path work) {
+    PluginChanges(KitHosts kitHosts, Supplier<ClusterState> state, PluginDirectories plugins, Path work) {
         this.kitHosts = kitHosts;
         this.state = state;
         this.files = new PluginFiles(plugins);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Writes pushed kits to the scripts directory, each push once: later local changes are kept. Works from the current state, so that a node
  * that was away catches up. Has its own thread for the disk; a failed write is retried.
  */
-public final class PushedKits implements AutoCloseable {
+final class PushedKits implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PushedKits.class);
     private static final long AGAIN_MILLIS = 10_000;
 
@@ -42,7 +42,7 @@ public final class PushedKits implements AutoCloseable {
      * @param taken receives, for each pushed kit, the number of the newest push that was written
      * @param written runs after files have changed
      */
-    public PushedKits(
+    PushedKits(
             NodeId self,
             ScriptsDirectory scripts,
             TakenPushes file,
@@ -58,7 +58,7 @@ public final class PushedKits implements AutoCloseable {
     }
 
     /** Takes a newer state. Returns at once. */
-    public void follow(ClusterState state) {
+    void follow(ClusterState state) {
         newest = state;
         if (!state.kits().pushed().equals(seen)) {
             seen = state.kits().pushed();

@@ -33,7 +33,7 @@ public final class ScriptsDirectory {
     private final List<Path> secrets;
 
     /** @param secrets files and directories that are never read, in case they are among the scripts */
-    public ScriptsDirectory(Path root, Path... secrets) {
+    ScriptsDirectory(Path root, Path... secrets) {
         this.root = root.toAbsolutePath().normalize();
         this.secrets = Arrays.stream(secrets)
                 .map(path -> path.toAbsolutePath().normalize())

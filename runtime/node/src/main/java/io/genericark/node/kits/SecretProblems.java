@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds secrets that are missing on this node but needed by a resource that may run here: a failover would fail. */
-public final class SecretProblems {
+final class SecretProblems {
     private SecretProblems() {}
 
     /** Checks all secrets that are needed on this node. Reads their files. */
-    public static List<Diagnostic> of(ClusterState state, NodeId self, Path directory) {
+    static List<Diagnostic> of(ClusterState state, NodeId self, Path directory) {
         return state.resources().values().stream()
                 .filter(resource -> resource.priorities().containsKey(self))
                 .flatMap(resource -> of(resource, self, directory))

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The file {@code pushed-kits} of a state directory: for each kit, the last push that this node has written, and its files. Blocks on the
  * disk; for one thread.
  */
-public final class TakenPushes {
+final class TakenPushes {
     private static final int CONTENT_VERSION = 1;
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -34,7 +34,7 @@ public final class TakenPushes {
         }
     }
 
-    public TakenPushes(StateDirectory directory) {
+    TakenPushes(StateDirectory directory) {
         file = directory.file("pushed-kits", CONTENT_VERSION);
     }
 

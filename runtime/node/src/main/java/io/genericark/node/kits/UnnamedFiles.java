@@ -5,12 +5,12 @@ import io.genericark.kitclient.protocol.FromHost;
 import java.util.List;
 
 /** Finds files among the kits whose names are not text, so that no resource and no command can name them. */
-public final class UnnamedFiles {
+final class UnnamedFiles {
     private static final char REPLACEMENT = '\uFFFD';
 
     private UnnamedFiles() {}
 
-    public static List<Diagnostic> of(FromHost.Ready ready) {
+    static List<Diagnostic> of(FromHost.Ready ready) {
         return ready.refused().stream()
                 .filter(refused -> refused.file().indexOf(REPLACEMENT) >= 0)
                 .map(refused -> Diagnostic.warning(

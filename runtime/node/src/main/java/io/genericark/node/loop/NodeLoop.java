@@ -57,7 +57,7 @@ public final class NodeLoop {
      * @param jumpMillis if the wall clock gains more than this on the monotonic clock between two wakes, the machine was paused and must
      *     release everything. A shorter pause shortens the lease by the same amount
      */
-    public NodeLoop(
+    NodeLoop(
             StepResult started,
             long jumpMillis,
             Ports.Clocks clocks,
@@ -78,7 +78,7 @@ public final class NodeLoop {
     }
 
     /** Queues an event. */
-    public void post(NodeEvent event) {
+    void post(NodeEvent event) {
         events.add(event);
     }
 
@@ -88,13 +88,13 @@ public final class NodeLoop {
     }
 
     /** Ends {@link #run} after the current step, without releasing anything: the guard does that. */
-    public void end() {
+    void end() {
         state = State.ENDING;
         post(new NodeEvent.Woke());
     }
 
     /** Processes events until {@link #end}. */
-    public void run() {
+    void run() {
         wokeNanos = clocks.bootNanos();
         try {
             while (state == State.RUNNING) {

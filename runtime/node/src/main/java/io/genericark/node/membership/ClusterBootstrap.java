@@ -92,8 +92,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         void begin(UUID formation, LogOwnership own) throws IOException;
     }
 
-    public ClusterBootstrap(
-            NodeSettings settings, OwnIncarnations incarnations, FormationFile file, Surroundings surroundings)
+    ClusterBootstrap(NodeSettings settings, OwnIncarnations incarnations, FormationFile file, Surroundings surroundings)
             throws IOException {
         this.settings = settings;
         this.founders = new TreeSet<>(settings.members().keySet());
@@ -127,7 +126,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     /**
      * Starts with this node's log, if it has one, after giving peers time to report that it is an old copy; then runs on its own thread.
      */
-    public void start(BiConsumer<String, Datagram> paths) throws IOException {
+    void start(BiConsumer<String, Datagram> paths) throws IOException {
         timer.execute(() -> {
             helloSender.over(paths);
             helloSender.greet(own, heard());
@@ -215,7 +214,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     }
 
     /** The next step of a change of nodes begins at once: until it is done, a stopped node may count against quorum. */
-    public void follow(ClusterState state) {
+    void follow(ClusterState state) {
         var change = state.reconfiguration().nodes();
         var step = change == null ? null : change.next(state);
         if (step != null && step != lastStep) {

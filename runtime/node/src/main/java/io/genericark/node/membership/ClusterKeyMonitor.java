@@ -8,22 +8,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Applies changed cluster keys, and reports an unusable key file as a problem of this node. For one thread. */
-public final class ClusterKeyMonitor {
-    public static final Duration INTERVAL = Duration.ofSeconds(1);
+final class ClusterKeyMonitor {
+    static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Path file;
     private final KeyFileWatch watch;
     private final NodeProblems problems;
 
     /** @param changed called after the keys in use have changed */
-    public ClusterKeyMonitor(NodeSettings settings, NodeProblems problems, Runnable changed) {
+    ClusterKeyMonitor(NodeSettings settings, NodeProblems problems, Runnable changed) {
         this.file = settings.keyFile();
         this.watch = new KeyFileWatch(file, settings.keys(), changed);
         this.problems = problems;
     }
 
     /** Blocks on the disk. */
-    public void tick() {
+    void tick() {
         problems.report(
                 "cluster key", watch.check().map(this::unusable).stream().toList());
     }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The log takes no commands during a transfer, so it begins a few seconds after services have arrived, and is seldom repeated after a failure.
  */
-public final class LeadershipTransfer {
-    public static final Duration INTERVAL = Duration.ofSeconds(2);
+final class LeadershipTransfer {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
     private static final int ROUNDS_BEFORE_TRANSFER = 2;
@@ -34,13 +34,13 @@ public final class LeadershipTransfer {
     private final ConsensusLog log;
     private int roundsLeft = ROUNDS_BEFORE_TRANSFER;
 
-    public LeadershipTransfer(NodeId self, Supplier<ClusterState> state, ConsensusLog log) {
+    LeadershipTransfer(NodeId self, Supplier<ClusterState> state, ConsensusLog log) {
         this.self = self;
         this.state = state;
         this.log = log;
     }
 
-    public void tick() {
+    void tick() {
         var successor = log.view().role() == RaftRole.LEADER ? successor(state.get(), self) : Optional.<NodeId>empty();
         if (successor.isEmpty()) {
             roundsLeft = ROUNDS_BEFORE_TRANSFER;

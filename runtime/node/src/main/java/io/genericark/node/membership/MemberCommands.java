@@ -15,7 +15,7 @@ public final class MemberCommands {
     private final Supplier<ClusterState> state;
     private final StoreMaker stores;
 
-    public MemberCommands(NodeSettings settings, Supplier<ClusterState> state, StoreMaker stores) {
+    MemberCommands(NodeSettings settings, Supplier<ClusterState> state, StoreMaker stores) {
         this.settings = settings;
         this.state = state;
         this.stores = stores;

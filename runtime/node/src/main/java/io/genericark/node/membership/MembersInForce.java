@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Compares the cluster's members and their addresses with this node's configuration. */
-public final class MembersInForce {
+final class MembersInForce {
     private MembersInForce() {}
 
-    public static List<Diagnostic> problems(NodeSettings settings, ClusterState state) {
+    static List<Diagnostic> problems(NodeSettings settings, ClusterState state) {
         if (!state.isFormed()) {
             return List.of();
         }

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * <p>Does one read and one write of the loop at a time, and drops what is asked meanwhile: the core repeats what it still needs. While an
  * operator gives the cluster another store, both are open.
  */
-public final class NodeStore implements Ports.Store, AutoCloseable {
+final class NodeStore implements Ports.Store, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStore.class);
     /** Four attempts within a lease of the profile {@code store}. */
     private static final Duration ANSWER_WITHIN = Duration.ofMillis(2_800);
@@ -75,7 +75,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
     private boolean closed;
 
     /** @param post gets the answers to {@link #read} and {@link #write}, and every other confirmed write of this node */
-    public NodeStore(NodeSettings settings, LongSupplier bootNanos, Consumer<NodeEvent> post) {
+    NodeStore(NodeSettings settings, LongSupplier bootNanos, Consumer<NodeEvent> post) {
         this.settings = settings;
         this.bootNanos = bootNanos;
         this.post = post;
@@ -98,7 +98,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
      *
      * @throws IOException when the configuration does not name the object that the cluster was formed with; the message says what to do
      */
-    public ConsensusSettings join(ConsensusSettings log, LogOwnership own) throws IOException {
+    ConsensusSettings join(ConsensusSettings log, LogOwnership own) throws IOException {
         var place = own.store();
         if (place == null) {
             return log;
@@ -297,7 +297,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     /** The name of the object of this store, if it cannot go on voting. Blocks. */
-    public Optional<UUID> unusable(String id) {
+    Optional<UUID> unusable(String id) {
         var session = session(id);
         if (session != null && session.read().join() instanceof StoreAnswer.Seen) {
             return Optional.empty();
@@ -357,7 +357,7 @@ public final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     /** Differences between the configuration and the cluster. */
-    public synchronized List<Diagnostic> problems(ClusterState state) {
+    synchronized List<Diagnostic> problems(ClusterState state) {
         var problems = new ArrayList<Diagnostic>();
         var voting = state.store();
         var configured = settings.store();

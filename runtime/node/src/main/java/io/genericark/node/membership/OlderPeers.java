@@ -30,7 +30,7 @@ public final class OlderPeers {
         }
     }
 
-    public synchronized List<Diagnostic> find(long now) {
+    synchronized List<Diagnostic> find(long now) {
         var older = peers.entrySet().stream()
                 .filter(peer -> now - peer.getValue().last() <= PRESENT_NANOS)
                 .filter(peer -> peer.getValue().last() - peer.getValue().greeted() > GREETS_WITHIN_NANOS)

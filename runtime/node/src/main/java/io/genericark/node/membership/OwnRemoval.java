@@ -30,14 +30,14 @@ public final class OwnRemoval {
     private volatile boolean begun;
     private OptionalLong waitingSince = OptionalLong.empty();
 
-    public OwnRemoval(NodeId self, ReplicatedState replicatedState, ConsensusLog log) {
+    OwnRemoval(NodeId self, ReplicatedState replicatedState, ConsensusLog log) {
         this.self = self;
         this.replicatedState = replicatedState;
         this.log = log;
     }
 
     /** True once: when this state says that the node has to stop. */
-    public boolean begins(ClusterState state) {
+    boolean begins(ClusterState state) {
         var change = state.reconfiguration().nodes();
         var begins = !begun && change != null && change.stops(state, self);
         begun |= begins;
@@ -54,12 +54,12 @@ public final class OwnRemoval {
     }
 
     /** Whether the others exclude this node from the log on purpose. */
-    public boolean isDone() {
+    boolean isDone() {
         return hasLeft() || isRefused();
     }
 
     /** What an administrator reads when the node ends; empty when it is not removed. */
-    public String words() {
+    String words() {
         return begun || isRefused()
                 ? "; it is not part of the cluster any more, because an operator has removed it. To add this machine"
                         + " again, delete its state-dir first"

@@ -18,13 +18,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Makes the object for an operator who gives the cluster a store, before the other node hears of it. Nobody makes it a second time. */
-public final class StoreMaker {
+final class StoreMaker {
     private final NodeSettings settings;
     private final Supplier<ClusterState> state;
     private final Function<String, Optional<UUID>> unusable;
 
     /** @param unusable the object's name if the store with this id cannot go on voting; blocks */
-    public StoreMaker(NodeSettings settings, Supplier<ClusterState> state, Function<String, Optional<UUID>> unusable) {
+    StoreMaker(NodeSettings settings, Supplier<ClusterState> state, Function<String, Optional<UUID>> unusable) {
         this.settings = settings;
         this.state = state;
         this.unusable = unusable;

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * that a lost proposal does no harm.
  */
 public final class TimingAnswers {
-    public static final Duration INTERVAL = Duration.ofMillis(500);
+    static final Duration INTERVAL = Duration.ofMillis(500);
 
     private final NodeSettings settings;
     private final Supplier<ClusterState> state;

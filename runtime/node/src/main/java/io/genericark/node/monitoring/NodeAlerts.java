@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives {@link AlertMonitor} the commands of the log and the time, on a thread for which nothing else waits. */
-public final class NodeAlerts implements AutoCloseable {
+final class NodeAlerts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAlerts.class);
     private static final long EVERY_MILLIS = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -42,7 +42,7 @@ public final class NodeAlerts implements AutoCloseable {
             1, Thread.ofPlatform().name("alerts").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
     private String lastFailure = "";
 
-    public NodeAlerts(
+    NodeAlerts(
             NodeSettings settings,
             ReplicatedState replicatedState,
             NodeProblems problems,
@@ -82,7 +82,7 @@ public final class NodeAlerts implements AutoCloseable {
     }
 
     /** See {@link AlertMonitor#hasTold}. */
-    public boolean hasTold(String rebootReason) {
+    boolean hasTold(String rebootReason) {
         return monitor.hasTold(rebootReason);
     }
 

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Makes the metrics of this node available where the configuration says; without such a place it does nothing. Thread-safe. What fails is
  * tried again, and never affects the node.
  */
-public final class NodeMetrics implements AutoCloseable {
+final class NodeMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
 
     /** Prometheus usually asks node_exporter this often. */
@@ -47,7 +47,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("metrics").daemon().factory());
 
-    public NodeMetrics(
+    NodeMetrics(
             NodeSettings settings,
             Supplier<ClusterState> state,
             Supplier<NodeReport> report,
@@ -79,7 +79,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** A command of the log was applied on this node. */
-    public void applied(AppliedCommand applied) {
+    void applied(AppliedCommand applied) {
         if (!outlets.isEmpty()) {
             operations.applied(applied);
         }
@@ -105,7 +105,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** What keeps the metrics from being read. */
-    public List<Diagnostic> problems() {
+    List<Diagnostic> problems() {
         return outlets.stream()
                 .flatMap(outlet -> Optional.ofNullable(problems.get(outlet)).stream())
                 .toList();

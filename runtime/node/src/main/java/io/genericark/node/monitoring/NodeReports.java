@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Builds a node's report on itself from its view, its paths and consensus. Pure. */
-public final class NodeReports {
+final class NodeReports {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NEVER = -1;
 
@@ -30,8 +30,7 @@ public final class NodeReports {
     private final PeerVersions versions;
     private final long now;
 
-    public NodeReports(
-            NodeView view, ConsensusView consensus, List<PathStatistics> paths, PeerVersions versions, long now) {
+    NodeReports(NodeView view, ConsensusView consensus, List<PathStatistics> paths, PeerVersions versions, long now) {
         this.view = view;
         this.consensus = consensus;
         this.paths = paths;
@@ -39,7 +38,7 @@ public final class NodeReports {
         this.now = now;
     }
 
-    public NodeReport report(
+    NodeReport report(
             String version,
             NodeReport.Renewals renewals,
             String guard,

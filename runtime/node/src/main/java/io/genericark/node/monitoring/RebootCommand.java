@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Runs {@code ark.node.reboot-command}, and keeps the file {@code reboots} of a state directory: one tag in each line. Blocks; for one thread. */
-public final class RebootCommand implements RebootEscalation.Machine {
+final class RebootCommand implements RebootEscalation.Machine {
     private static final int CONTENT_VERSION = 1;
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -22,7 +22,7 @@ public final class RebootCommand implements RebootEscalation.Machine {
     private final DurableFile file;
     private final Path output;
 
-    public RebootCommand(List<String> command, StateDirectory directory, Path runDir) {
+    RebootCommand(List<String> command, StateDirectory directory, Path runDir) {
         this.command = command;
         file = directory.file("reboots", CONTENT_VERSION);
         output = runDir.resolve("reboot.log");

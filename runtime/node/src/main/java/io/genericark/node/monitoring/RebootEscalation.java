@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Reboots this machine when {@link Reboots} says so: first an alert, then the command. For the same resource it does so only once, until that has
  * been in service for ten minutes or an operator has taken it out of service. {@link #tick} is for one thread, and blocks.
  */
-public final class RebootEscalation {
-    public static final Duration INTERVAL = Duration.ofSeconds(2);
+final class RebootEscalation {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** A receiver that is down must not keep the service down. */
     static final Duration ALERT_WAIT = Duration.ofMinutes(1);
@@ -67,14 +67,14 @@ public final class RebootEscalation {
         record Failed(Tag tag, String error) implements Stage {}
     }
 
-    public RebootEscalation(NodeId self, Machine machine, LongSupplier bootNanos) {
+    RebootEscalation(NodeId self, Machine machine, LongSupplier bootNanos) {
         this.self = self;
         this.machine = machine;
         this.bootNanos = bootNanos;
     }
 
     /** Why this machine is about to reboot; empty when it is not. */
-    public String reason() {
+    String reason() {
         return switch (stage) {
             case Stage.Announced announced -> announced.why();
             case Stage.Requested requested -> requested.why();
@@ -82,7 +82,7 @@ public final class RebootEscalation {
         };
     }
 
-    public List<Diagnostic> problems() {
+    List<Diagnostic> problems() {
         return problems;
     }
 
@@ -90,7 +90,7 @@ public final class RebootEscalation {
      * @param state what a majority has committed by now
      * @param isTold whether the alert with this reason has arrived
      */
-    public void tick(ClusterState state, Predicate<String> isTold) throws InterruptedException {
+    void tick(ClusterState state, Predicate<String> isTold) throws InterruptedException {
         try {
             var spent = forgetOldReboots(state);
             var due = Reboots.due(state, self);

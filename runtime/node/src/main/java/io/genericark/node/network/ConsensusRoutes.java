@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Chooses the communication path on which consensus reaches each peer, so that decisions survive the loss of a path, as heartbeats do. Stays
  * with a path as long as heartbeats arrive on it. For one thread.
  */
-public final class ConsensusRoutes {
+final class ConsensusRoutes {
     private final Map<NodeId, Integer> chosen = new HashMap<>();
 
     /** Whether a peer was heard on this path lately. */
@@ -27,7 +27,7 @@ public final class ConsensusRoutes {
     }
 
     /** All addresses of each peer, the best one first. */
-    public SortedMap<NodeId, List<InetSocketAddress>> of(SortedMap<NodeId, NodeAddress> members, Hearing hearing) {
+    SortedMap<NodeId, List<InetSocketAddress>> of(SortedMap<NodeId, NodeAddress> members, Hearing hearing) {
         var routes = new TreeMap<NodeId, List<InetSocketAddress>>();
         members.forEach((node, address) -> {
             var all = addresses(address);

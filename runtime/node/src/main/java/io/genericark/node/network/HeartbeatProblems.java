@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Problems with this node's heartbeats: it cannot join because too few nodes answer, datagrams arrive that point to a wrong configuration,
  * or a peer has other cluster keys. Thread-safe; remembers earlier drop counts.
  */
-public final class HeartbeatProblems {
+final class HeartbeatProblems {
     /** The causes that point to a wrong configuration; the others are network noise, or harmless. */
     private static final Set<DropCause> MISCONFIGURED =
             Set.of(DropCause.BAD_MAC, DropCause.OTHER_VERSION, DropCause.NOT_FOR_THIS_NODE, DropCause.UNKNOWN_SENDER);
@@ -34,11 +34,11 @@ public final class HeartbeatProblems {
     private record Drops(long count, long lastNanos) {}
 
     /** @param ports where this node listens for heartbeats, in words */
-    public HeartbeatProblems(String ports) {
+    HeartbeatProblems(String ports) {
         this.ports = ports;
     }
 
-    public synchronized List<Diagnostic> find(NodeView view, Collection<PathStatistics> paths, long now) {
+    synchronized List<Diagnostic> find(NodeView view, Collection<PathStatistics> paths, long now) {
         var found = new ArrayList<Diagnostic>();
         if (waitsInVain(view, now)) {
             found.add(Diagnostic.error(

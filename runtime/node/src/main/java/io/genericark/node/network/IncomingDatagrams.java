@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Passes what other nodes send to the part of this node that handles it. Thread-safe. */
-public record IncomingDatagrams(
+record IncomingDatagrams(
         NodeId self,
         ReplicatedState replicatedState,
         OlderPeers older,

@@ -18,16 +18,16 @@ import java.util.function.Supplier;
  *
  * <p>There is none while this node is no member, and none before a rolling upgrade is finished: earlier versions do not read it.
  */
-public record LastWillUpdater(
+record LastWillUpdater(
         NodeSettings settings,
         Supplier<ClusterState> state,
         LongSupplier incarnation,
         HeartbeatPaths paths,
         NodeExecutor executor) {
     /** For a changed key; everything else changes the state. */
-    public static final Duration INTERVAL = Duration.ofSeconds(2);
+    static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    public synchronized void update() {
+    synchronized void update() {
         var now = state.get();
         var own = incarnation.getAsLong();
         var isRead = FormatLevels.of(new Command.ReportDeath(settings.self(), own)) <= now.formatLevel();

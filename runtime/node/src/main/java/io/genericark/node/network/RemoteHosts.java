@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Tests whether this node is cut off from its clients: whether any of the configured hosts answers. It has no vote. {@link #tick} is for one
  * thread, and blocks for a few seconds at most.
  */
-public final class RemoteHosts {
+final class RemoteHosts {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration ROUND = Duration.ofSeconds(4);
     /** A single lost packet says nothing. */
@@ -36,7 +36,7 @@ public final class RemoteHosts {
     private volatile int failures;
 
     /** @param answers whether a host answers; blocks for a limited time */
-    public RemoteHosts(
+    RemoteHosts(
             NodeId self,
             List<HostPort> hosts,
             Predicate<HostPort> answers,
@@ -50,11 +50,11 @@ public final class RemoteHosts {
     }
 
     /** Zero without hosts. */
-    public Duration interval() {
+    Duration interval() {
         return hosts.isEmpty() ? Duration.ZERO : INTERVAL;
     }
 
-    public void tick() {
+    void tick() {
         failures = anyAnswers() ? 0 : failures + 1;
         if (failures >= ACT_AFTER) {
             CutOffNode.commands(state.get(), self, self + " is cut off: " + why())
@@ -82,7 +82,7 @@ public final class RemoteHosts {
         return "no answer from " + hosts.stream().map(HostPort::toString).collect(Collectors.joining(", "));
     }
 
-    public List<Diagnostic> problems() {
+    List<Diagnostic> problems() {
         return failures < REPORT_AFTER
                 ? List.of()
                 : List.of(Diagnostic.warning(

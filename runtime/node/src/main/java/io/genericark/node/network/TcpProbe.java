@@ -8,13 +8,13 @@ import java.net.Socket;
 import java.time.Duration;
 
 /** Whether a host can be reached over TCP. A refused connection is an answer, too. */
-public final class TcpProbe {
+final class TcpProbe {
     private static final Duration WITHIN = Duration.ofSeconds(2);
 
     private TcpProbe() {}
 
     /** Blocks for two seconds at most, and for the name service. */
-    public static boolean answers(HostPort host) {
+    static boolean answers(HostPort host) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host.host(), host.port()), (int) WITHIN.toMillis());
             return true;

@@ -12,13 +12,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** The node's heartbeats over the real communication paths. */
-public final class UdpPaths implements Ports.Paths {
+final class UdpPaths implements Ports.Paths {
     private final String self;
     private final HeartbeatPaths paths;
     private final LongSupplier appliedIndex;
     private final LongConsumer roundSent;
 
-    public UdpPaths(String self, HeartbeatPaths paths, LongSupplier appliedIndex, LongConsumer roundSent) {
+    UdpPaths(String self, HeartbeatPaths paths, LongSupplier appliedIndex, LongConsumer roundSent) {
         this.self = self;
         this.paths = paths;
         this.appliedIndex = appliedIndex;

@@ -3,9 +3,9 @@ package io.genericark.shell.command.cluster;
 import io.genericark.core.command.Command.SetFencing;
 import io.genericark.core.command.Command.SetTiming;
 import io.genericark.core.state.FencingMode;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.TimingNames;
@@ -23,13 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "set", description = "Changes a setting of the whole cluster while its services run.")
-final class ClusterSetCommand {
-    private final Ark ark;
-
-    ClusterSetCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+final class ClusterSetCommand extends Subcommand {
     @Command(
             name = "timing",
             description =
@@ -53,8 +47,8 @@ final class ClusterSetCommand {
             throws InterruptedException {
         var given = new ArrayList<String>();
         words.forEach(word -> given.addAll(List.of(word.split(",", -1))));
-        var wanted = TimingSyntax.parse(given, ark.node().snapshot().state().timing());
-        return new CommandSubmitter(ark)
+        var wanted = TimingSyntax.parse(given, ark().node().snapshot().state().timing());
+        return new CommandSubmitter(ark())
                 .service(new SetTiming(wanted), wait, snapshot -> ReconfigurationView.timing(snapshot, wanted));
     }
 
@@ -103,11 +97,11 @@ final class ClusterSetCommand {
         var settings = kit.equals("off")
                 ? null
                 : FencingSyntax.parse(
-                        KitCheck.find(ark.node().kitsToUse(kit), kit),
+                        KitCheck.find(ark().node().kitsToUse(kit), kit),
                         words == null ? List.of() : words,
                         mode,
                         attempt == null ? null : attempt.toMillis(),
-                        ark.node().snapshot().state());
-        return new CommandSubmitter(ark).service(new SetFencing(settings), wait, FencingView::checked);
+                        ark().node().snapshot().state());
+        return new CommandSubmitter(ark()).service(new SetFencing(settings), wait, FencingView::checked);
     }
 }

@@ -2,9 +2,9 @@ package io.genericark.shell.command.cluster;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.FinishUpgrade;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.Exit;
 import java.util.List;
@@ -18,9 +18,7 @@ import picocli.CommandLine.Option;
         description =
                 "Ends a rolling upgrade, when all nodes run the new version; asks first. Until then each node can go back"
                         + " to the earlier version, and commands that only the new version knows are refused.")
-final class ClusterUpgradeCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class ClusterUpgradeCommand extends Subcommand implements Callable<Integer> {
     @Option(
             names = "--skip",
             split = ",",
@@ -32,20 +30,16 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
 
-    ClusterUpgradeCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         skipped.forEach(node -> Lookup.node(snapshot, node));
         var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
-        if (!yes && !ark.console().confirms(question)) {
-            ark.tell("nothing was done");
+        if (!yes && !ark().console().confirms(question)) {
+            ark().tell("nothing was done");
             return Exit.FAILED.code();
         }
         // the node knows the level, and whether all nodes read it
-        return new CommandSubmitter(ark).now(new FinishUpgrade(0, new TreeSet<>(skipped)));
+        return new CommandSubmitter(ark()).now(new FinishUpgrade(0, new TreeSet<>(skipped)));
     }
 }

@@ -3,8 +3,8 @@ package io.genericark.shell.command.cluster;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.TimingAdviceText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.EachNode;
@@ -19,20 +19,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "config", description = "Shows the configuration of this node, and advises on timing.")
-public final class ConfigCommand {
-    private final Ark ark;
-
-    ConfigCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class ConfigCommand extends Subcommand {
     @Command(name = "show", description = "Shows the effective configuration, or the timing budget.")
     int show(@Option(names = "--timing", description = "show the timing budget instead") boolean timing) {
-        var configured = ark.node().configuration();
-        ark.print(
-                () -> (timing ? configured.timing() : configured.configuration()).stripTrailing() + "\n",
-                () -> Json.document("ark.config/1", configured),
-                List::of);
+        var configured = ark().node().configuration();
+        ark().print(
+                        () -> (timing ? configured.timing() : configured.configuration()).stripTrailing() + "\n",
+                        () -> Json.document("ark.config/1", configured),
+                        List::of);
         return Exit.OK.code();
     }
 
@@ -63,23 +57,23 @@ public final class ConfigCommand {
     }
 
     private int advise(Duration since) throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         if (!snapshot.state().isFormed()) {
             throw new CommandFailure(Exit.FAILED, "nothing is measured before there is a cluster. Next: ark status");
         }
         var from = Math.max(0, snapshot.nowMillis() - since.toMillis());
         var found = EachNode.ask(
                 snapshot.state().nodes().keySet(),
-                each -> ark.node()
+                each -> ark().node()
                         .ofNode(new AdminRequest.Measurements(each, from), AdminReply.Measured.class)
                         .delays());
         var advice = TimingAdviceView.of(snapshot.state(), found.answers());
-        ark.print(
-                () -> new TimingAdviceText(ark.console().page(), ZoneId.systemDefault()).text(advice),
-                () -> Json.document("ark.timing-advice/1", snapshot, "advice", advice),
-                List::of);
+        ark().print(
+                        () -> new TimingAdviceText(ark().console().page(), ZoneId.systemDefault()).text(advice),
+                        () -> Json.document("ark.timing-advice/1", snapshot, "advice", advice),
+                        List::of);
         found.missing()
-                .forEach((node, why) -> ark.tell(Message.of("note: no measurements of {}: {}", node, why.message())));
+                .forEach((node, why) -> ark().tell(Message.of("note: no measurements of {}: {}", node, why.message())));
         return (found.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 }

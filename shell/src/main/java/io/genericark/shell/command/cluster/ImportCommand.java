@@ -1,8 +1,8 @@
 package io.genericark.shell.command.cluster;
 
 import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.lifekeeper.LifeKeeperTranslation;
 import io.genericark.shell.migration.Remark;
@@ -32,23 +32,17 @@ import picocli.CommandLine.Parameters;
             "Then:                ark import old.txt > cluster.ark",
             "On the new one:      ark cluster apply cluster.ark --plan"
         })
-public final class ImportCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class ImportCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "what cibadmin --query or lcdstatus has printed")
     private Path file = Path.of("");
-
-    ImportCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Override
     public Integer call() {
         var translation = read();
-        ark.print(() -> text(translation), () -> Json.document("ark.import/1", translation), translation::commands);
+        ark().print(() -> text(translation), () -> Json.document("ark.import/1", translation), translation::commands);
         var count = translation.remarks().size();
         if (count > 0) {
-            ark.tell(Message.of(
+            ark().tell(Message.of(
                     "note: {} in {} could not be translated exactly; the comments at the end name them",
                     Message.of(count == 1 ? "{} thing" : "{} things", count),
                     file));

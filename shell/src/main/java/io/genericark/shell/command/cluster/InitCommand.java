@@ -7,8 +7,8 @@ import io.genericark.core.Severity;
 import io.genericark.keys.KeyFileText;
 import io.genericark.shell.command.cluster.InitReport.Outcome;
 import io.genericark.shell.command.cluster.InitReport.Service;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.setup.ArkService;
@@ -53,12 +53,10 @@ import picocli.CommandLine.Option;
             "                     ark init --join join.conf --node node-d=10.0.0.14",
             "'ark init' alone, on a node, writes join.conf again."
         })
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends Subcommand implements Callable<Integer> {
     private static final String EXAMPLE =
             "ark init --cluster office --node node-a=10.0.0.11 --node node-b=10.0.0.12 --node node-c=10.0.0.13";
     private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
-
-    private final Ark ark;
 
     @Mixin
     private NewClusterOptions given = new NewClusterOptions();
@@ -86,10 +84,6 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(names = "--force", description = "replace another configuration; its files are kept as *.old")
     private boolean isForced;
-
-    InitCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Override
     public Integer call() throws InterruptedException {
@@ -143,7 +137,7 @@ public final class InitCommand implements Callable<Integer> {
         if (given.cluster().isPresent() && given.hasNodes()) {
             return given.complete(ClusterSettings.named(given.cluster().get()));
         }
-        if (!ark.console().canAsk()) {
+        if (!ark().console().canAsk()) {
             var missing = new ArrayList<String>();
             given.cluster().ifPresentOrElse(there -> {}, () -> missing.add("--cluster"));
             if (!given.hasNodes()) {
@@ -204,7 +198,7 @@ public final class InitCommand implements Callable<Integer> {
             if (problem.severity() == Severity.ERROR) {
                 errors.add(problem.sentence());
             } else {
-                ark.tell(Message.of("warning: {}", problem.sentence()));
+                ark().tell(Message.of("warning: {}", problem.sentence()));
             }
         }
         if (!errors.isEmpty()) {
@@ -213,7 +207,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         if (plan.origin() != Origin.GIVEN) {
             OtherNodes.silent(plan.others())
-                    .forEach(node -> ark.tell(Message.of(
+                    .forEach(node -> ark().tell(Message.of(
                             "note: {} does not answer at {}: it is off, or a firewall is in the way",
                             node.name(),
                             node.address())));
@@ -239,13 +233,13 @@ public final class InitCommand implements Callable<Integer> {
             return Service.NOT_STARTED;
         }
         var problem = service.start();
-        problem.ifPresent(why -> ark.tell(Message.of("ark: the service did not start: {}", why)));
+        problem.ifPresent(why -> ark().tell(Message.of("ark: the service did not start: {}", why)));
         return problem.isEmpty() ? Service.STARTED : Service.FAILED;
     }
 
     private Integer report(NodePlan plan, Outcome outcome, Service service) {
         var report = InitReport.of(plan, outcome, service, join);
-        ark.print(report::text, () -> Json.document("ark.init/1", report), () -> List.of(report.config()));
+        ark().print(report::text, () -> Json.document("ark.init/1", report), () -> List.of(report.config()));
         return report.exit().code();
     }
 }

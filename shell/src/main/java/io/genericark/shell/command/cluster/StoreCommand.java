@@ -4,8 +4,8 @@ import io.genericark.core.Message;
 import io.genericark.core.command.Command.ChooseStore;
 import io.genericark.core.command.Command.RemoveStore;
 import io.genericark.core.state.ClusterStore;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -20,15 +20,9 @@ import picocli.CommandLine.Parameters;
         name = "store",
         description = "Adds, renews and removes the store, the third vote of two nodes. Services keep running.",
         footer = {"", "Example: ark store add s3://my-bucket/ark/prod"})
-public final class StoreCommand {
+public final class StoreCommand extends Subcommand {
     private static final String ADDRESS =
             "s3://BUCKET/KEY or the path of a directory that both nodes see; default: ark.store of this node";
-
-    private final Ark ark;
-
-    StoreCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Command(name = "add", description = "Gives two nodes a store. Both must run, and find it.")
     int add(
@@ -59,7 +53,8 @@ public final class StoreCommand {
                     String address,
             @Mixin WaitOptions wait)
             throws InterruptedException {
-        if (present() == null && ark.node().snapshot().state().reconfiguration().store() == null) {
+        if (present() == null
+                && ark().node().snapshot().state().reconfiguration().store() == null) {
             throw new CommandFailure(Exit.REFUSED, "this cluster has no store. Next: ark store add");
         }
         return choose(address, wait);
@@ -71,23 +66,23 @@ public final class StoreCommand {
     int remove(@Option(names = "--yes", description = "do not ask") boolean yes) {
         var present = present();
         if (present == null) {
-            return new CommandSubmitter(ark).unchanged("this cluster has no store");
+            return new CommandSubmitter(ark()).unchanged("this cluster has no store");
         }
         var question =
                 "Without the store, all services stop when one of the two nodes fails. Remove " + present.place() + "?";
-        if (!yes && !ark.console().confirms(question)) {
-            ark.tell("nothing was done");
+        if (!yes && !ark().console().confirms(question)) {
+            ark().tell("nothing was done");
             return Exit.FAILED.code();
         }
-        return new CommandSubmitter(ark).now(new RemoveStore(present.id()));
+        return new CommandSubmitter(ark()).now(new RemoveStore(present.id()));
     }
 
     private @Nullable ClusterStore present() {
-        return ark.node().snapshot().state().store();
+        return ark().node().snapshot().state().store();
     }
 
     private int choose(@Nullable String address, WaitOptions wait) throws InterruptedException {
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .service(new ChooseStore("", address == null ? "" : address), wait, StoreChangeView::progress);
     }
 }

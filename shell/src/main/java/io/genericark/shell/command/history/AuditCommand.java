@@ -7,9 +7,9 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.logging.LogLine;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.AuditText;
@@ -33,11 +33,9 @@ import picocli.CommandLine.Option;
             "Lists who asked for which change, when, at which node, and with what result; refused requests, too.",
             "Exit code 3 if a node did not answer."
         })
-public final class AuditCommand implements Callable<Integer> {
+public final class AuditCommand extends Subcommand implements Callable<Integer> {
     private static final int SHOWN = 50;
     private static final int MOST = 1_000;
-
-    private final Ark ark;
 
     @Option(
             names = "--since",
@@ -68,16 +66,12 @@ public final class AuditCommand implements Callable<Integer> {
             description = "how many at most; default: " + SHOWN)
     private int count = SHOWN;
 
-    AuditCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (count < 1 || count > MOST) {
             throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
         }
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var from = since == null ? 0 : Math.max(0, snapshot.nowMillis() - since.toMillis());
         var nodes = new TreeSet<>(snapshot.state().nodes().keySet());
         nodes.add(snapshot.report().node());
@@ -86,12 +80,12 @@ public final class AuditCommand implements Callable<Integer> {
         }
         var found = EachNode.ask(
                 nodes,
-                each -> ark.node()
+                each -> ark().node()
                         .ofNode(new AdminRequest.Audit(each, from, MOST), AdminReply.Audited.class)
                         .entries());
         List<AuditEntry> entries =
                 found.answers().values().stream().flatMap(List::stream).toList();
-        var operations = ark.node()
+        var operations = ark().node()
                 .history(new AdminRequest.Operations("", "", from, MOST))
                 .operations();
         var rows = AuditRow.merged(entries, operations).stream()
@@ -104,13 +98,13 @@ public final class AuditCommand implements Callable<Integer> {
                                 each.getKey().value(),
                                 String.valueOf(each.getValue().getMessage())))
                         .toList());
-        ark.print(
-                () -> new AuditText(ark.console().page(), ZoneId.systemDefault()).list(audit),
-                () -> Json.document("ark.audit/1", snapshot, "audit", audit),
-                List::of);
+        ark().print(
+                        () -> new AuditText(ark().console().page(), ZoneId.systemDefault()).list(audit),
+                        () -> Json.document("ark.audit/1", snapshot, "audit", audit),
+                        List::of);
         audit.missing()
-                .forEach(each -> ark.tell(
-                        Message.of("note: requests that {} refused are missing: {}", each.node(), each.why())));
+                .forEach(each -> ark().tell(
+                                Message.of("note: requests that {} refused are missing: {}", each.node(), each.why())));
         return (audit.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 

@@ -8,6 +8,7 @@ import io.genericark.core.history.OperationId;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.HistoryText;
@@ -18,6 +19,7 @@ import io.genericark.shell.view.OperationRow;
 import io.genericark.shell.view.OperationView;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -29,12 +31,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = "Shows what happened: failovers, switchovers and changes, each with its steps.")
-public final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand extends Subcommand implements Callable<Integer> {
     static final int SHOWN = 20;
 
     static final int MOST = 1_000;
-
-    private final Ark ark;
 
     @Parameters(
             paramLabel = "ID",
@@ -69,10 +69,6 @@ public final class HistoryCommand implements Callable<Integer> {
             description = "how many at most; default: " + SHOWN)
     private int count = SHOWN;
 
-    HistoryCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         if (id == null) {
@@ -90,13 +86,13 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     private void show(OperationId asked) {
-        var now = ark.console().time().nowMillis();
-        for (var operation : ark.node().operation(asked).operations()) {
+        var now = ark().console().time().nowMillis();
+        for (var operation : ark().node().operation(asked).operations()) {
             var shown = OperationView.of(operation, now);
-            ark.print(
-                    () -> text().one(shown),
-                    () -> Json.document("ark.operation/1", shown),
-                    () -> List.of(shown.operation().id()));
+            ark().print(
+                            () -> text().one(shown),
+                            () -> Json.document("ark.operation/1", shown),
+                            () -> List.of(shown.operation().id()));
         }
     }
 
@@ -104,9 +100,9 @@ public final class HistoryCommand implements Callable<Integer> {
         if (count < 1 || count > MOST) {
             throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
         }
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var from = since == null ? 0 : snapshot.nowMillis() - since.toMillis();
-        var found = ark.node()
+        var found = ark().node()
                 .history(new AdminRequest.Operations(
                         Objects.toString(tag, ""), Objects.toString(node, ""), Math.max(0, from), count));
         if (found.operations().isEmpty()) {
@@ -123,13 +119,36 @@ public final class HistoryCommand implements Callable<Integer> {
                         .map(operation -> OperationRow.of(operation, snapshot.nowMillis()))
                         .toList(),
                 found.gaps());
-        ark.print(
-                () -> ark.banner(snapshot) + text().list(history),
-                () -> Json.document("ark.history/1", snapshot, "history", history),
-                () -> history.operations().stream().map(OperationRow::id).toList());
+        ark().print(
+                        () -> ark().banner(snapshot) + text().list(history),
+                        () -> Json.document("ark.history/1", snapshot, "history", history),
+                        () -> history.operations().stream()
+                                .map(OperationRow::id)
+                                .toList());
     }
 
     private HistoryText text() {
-        return new HistoryText(ark.console().page(), ZoneId.systemDefault());
+        return new HistoryText(ark().console().page(), ZoneId.systemDefault());
+    }
+
+    /** The latest operations, for completion; none when the node does not answer. */
+    static final class OperationIds implements Iterable<String> {
+        private final Ark ark;
+
+        OperationIds(Ark ark) {
+            this.ark = ark;
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            try {
+                var latest = new AdminRequest.Operations("", "", 0, HistoryCommand.SHOWN);
+                return ark.node().history(latest).operations().stream()
+                        .map(operation -> operation.id().toString())
+                        .iterator();
+            } catch (CommandFailure unreachable) {
+                return List.<String>of().iterator();
+            }
+        }
     }
 }

@@ -3,9 +3,9 @@ package io.genericark.shell.command.history;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.LogText;
@@ -35,12 +35,10 @@ import picocli.CommandLine.Option;
             "Shows the logs of all nodes, in order of time.",
             "Exit code 3 if a node did not answer; the others are shown."
         })
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand extends Subcommand implements Callable<Integer> {
     private static final int SHOWN = 100;
     private static final int MOST = 10_000;
     private static final long ASK_EVERY_MILLIS = 1_000;
-
-    private final Ark ark;
 
     @Option(
             names = {"-f", "--follow"},
@@ -76,19 +74,15 @@ public final class LogsCommand implements Callable<Integer> {
             description = "how many at most; default: " + SHOWN + ", with --since " + MOST)
     private @Nullable Integer count;
 
-    LogsCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var most = count == null ? (since == null ? SHOWN : MOST) : count;
         if (most < 1 || most > MOST) {
             throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, most));
         }
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var from = since == null ? 0 : Math.max(0, snapshot.nowMillis() - since.toMillis());
-        var reader = new NodeLogReader(ark.node(), from, level, Objects.toString(tag, ""));
+        var reader = new NodeLogReader(ark().node(), from, level, Objects.toString(tag, ""));
         var found = EachNode.ask(nodes(snapshot), each -> reader.latest(each, most));
         var lines = LoggedLine.merged(found.answers(), NodeLogReader.Part::lines);
         var text = text(snapshot);
@@ -96,9 +90,9 @@ public final class LogsCommand implements Callable<Integer> {
         if (node != null && found.missing().containsKey(node)) {
             throw Objects.requireNonNull(found.missing().get(node));
         }
-        found.missing().forEach((each, why) -> ark.tell(Message.of("note: no log of {}: {}", each, why.message())));
+        found.missing().forEach((each, why) -> ark().tell(Message.of("note: no log of {}: {}", each, why.message())));
         if (since != null && lines.size() > most) {
-            ark.tell(Message.of(
+            ark().tell(Message.of(
                     "note: these are only the latest {} lines of that time. Next: choose with --level, --tag or --node",
                     most));
         }
@@ -123,11 +117,11 @@ public final class LogsCommand implements Callable<Integer> {
                 .mapToInt(each -> each.value().length())
                 .max()
                 .orElse(1);
-        return new LogText(ark.console().page(), ZoneId.systemDefault(), width);
+        return new LogText(ark().console().page(), ZoneId.systemDefault(), width);
     }
 
     private void print(LoggedLine line, LogText text) {
-        ark.print(() -> text.line(line), () -> Json.document("ark.log/1", line), List::of);
+        ark().print(() -> text.line(line), () -> Json.document("ark.log/1", line), List::of);
     }
 
     /** Says once that a node does not answer, and goes on; also when the one on this machine restarts. */
@@ -135,9 +129,9 @@ public final class LogsCommand implements Callable<Integer> {
         var last = new HashMap<NodeId, Long>();
         var silent = new TreeSet<>(first.missing().keySet());
         remember(last, first.answers());
-        var snapshot = ark.node().snapshot();
-        while (!ark.console().out().checkError()) {
-            ark.console().time().pause(ASK_EVERY_MILLIS);
+        var snapshot = ark().node().snapshot();
+        while (!ark().console().out().checkError()) {
+            ark().console().time().pause(ASK_EVERY_MILLIS);
             var next = EachNode.ask(
                     nodes(snapshot),
                     each -> last.containsKey(each)
@@ -148,7 +142,7 @@ public final class LogsCommand implements Callable<Integer> {
             remember(last, next.answers());
             next.missing().forEach((each, why) -> {
                 if (silent.add(each)) {
-                    ark.tell(Message.of("note: no log of {} for now: {}", each, why.getMessage()));
+                    ark().tell(Message.of("note: no log of {} for now: {}", each, why.getMessage()));
                 }
             });
             silent.removeAll(next.answers().keySet());
@@ -163,7 +157,7 @@ public final class LogsCommand implements Callable<Integer> {
     /** Nodes may join meanwhile. */
     private ClusterSnapshot newest(ClusterSnapshot snapshot) {
         try {
-            return ark.node().snapshot();
+            return ark().node().snapshot();
         } catch (CommandFailure restarting) {
             return snapshot;
         }

@@ -6,8 +6,8 @@ import io.genericark.core.Message;
 import io.genericark.core.history.HistoryGap;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.NodeRole;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.ReportText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.EachNode;
@@ -26,9 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "report", description = "Prints the failovers, downtime and rehearsals of a month.")
-public final class ReportCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class ReportCommand extends Subcommand implements Callable<Integer> {
     @Option(
             names = "--month",
             arity = "0..1",
@@ -39,17 +37,13 @@ public final class ReportCommand implements Callable<Integer> {
     @Option(names = "--html", description = "as a page for the browser, to print or to send")
     private boolean html;
 
-    ReportCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var zone = ZoneId.systemDefault();
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var asked =
                 month(YearMonth.from(Instant.ofEpochMilli(snapshot.nowMillis()).atZone(zone)));
-        var history = ark.node()
+        var history = ark().node()
                 .history(new AdminRequest.Operations(
                         "", "", Math.max(0, MonthReport.begin(asked, zone)), HistoryCommand.MOST));
         var nodes = snapshot.state().nodes().values().stream()
@@ -58,7 +52,7 @@ public final class ReportCommand implements Callable<Integer> {
                 .toList();
         var days = EachNode.ask(
                 nodes,
-                node -> ark.node()
+                node -> ark().node()
                         .ofNode(new AdminRequest.Rehearsals(node), AdminReply.Rehearsed.class)
                         .days());
         var caveats = caveats(snapshot, history, MonthReport.begin(asked.plusMonths(1), zone));
@@ -66,11 +60,13 @@ public final class ReportCommand implements Callable<Integer> {
                 .forEach((node, why) ->
                         caveats.add(Message.of("The rehearsals of {} are missing: {}", node, why.message())));
         var report = MonthReport.of(snapshot, asked, zone, history.operations(), days.answers(), caveats);
-        var text = new ReportText(report, ark.console().page(), zone);
-        ark.print(
-                html ? text::html : text::text,
-                () -> Json.document("ark.report/1", report),
-                () -> report.interruptions().stream().map(OperationRow::id).toList());
+        var text = new ReportText(report, ark().console().page(), zone);
+        ark().print(
+                        html ? text::html : text::text,
+                        () -> Json.document("ark.report/1", report),
+                        () -> report.interruptions().stream()
+                                .map(OperationRow::id)
+                                .toList());
         return Exit.OK.code();
     }
 

@@ -4,8 +4,8 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.AddNode;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.core.state.NodeRole;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.view.NodeChangeView;
 import java.util.List;
@@ -26,9 +26,7 @@ import picocli.CommandLine.Parameters;
             "Example: ark node add node-d 10.0.0.4",
             "For a node that is being removed, 'ark node add NAME' lets it stay."
         })
-final class NodeAddCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class NodeAddCommand extends Subcommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NAME", description = "its ark.node.name")
     private NodeId node = new NodeId("unnamed");
 
@@ -51,14 +49,10 @@ final class NodeAddCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    NodeAddCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var role = witness ? NodeRole.WITNESS : NodeRole.VOTER;
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .service(
                         new AddNode(node, role, new NodeAddress(consensus, paths), new TreeMap<>(), null),
                         wait,

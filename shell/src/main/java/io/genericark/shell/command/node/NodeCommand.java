@@ -7,11 +7,11 @@ import io.genericark.core.command.Command.ConfirmReleased;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.machine.ReleaseConfirmations;
 import io.genericark.core.state.NodeMode;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -44,37 +44,31 @@ import picocli.CommandLine.Parameters;
             NodeRemoveCommand.class,
             NodeSetCommand.class
         })
-public final class NodeCommand {
-    private final Ark ark;
-
-    NodeCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class NodeCommand extends Subcommand {
     @Command(name = "list", description = "Lists the nodes.")
     int list() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var status = StatusView.of(snapshot);
-        var console = ark.console();
-        ark.print(
-                () -> ark.banner(snapshot) + new StatusText(status, console.page()).nodes(),
-                () -> Json.document("ark.nodes/1", snapshot, "nodes", status.nodes()),
-                () -> status.nodes().stream().map(NodeRow::node).toList());
+        var console = ark().console();
+        ark().print(
+                        () -> ark().banner(snapshot) + new StatusText(status, console.page()).nodes(),
+                        () -> Json.document("ark.nodes/1", snapshot, "nodes", status.nodes()),
+                        () -> status.nodes().stream().map(NodeRow::node).toList());
         return Exit.OK.code();
     }
 
     @Command(name = "show", description = "Shows everything known about a node.")
     int show(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         Lookup.node(snapshot, node);
         var row = StatusView.of(snapshot).nodes().stream()
                 .filter(n -> n.node().equals(node.value()))
                 .findFirst()
                 .orElseThrow();
-        ark.print(
-                () -> ark.banner(snapshot) + NodeText.of(snapshot, row),
-                () -> Json.document("ark.node/1", snapshot, "shown", row),
-                () -> List.of(row.node()));
+        ark().print(
+                        () -> ark().banner(snapshot) + NodeText.of(snapshot, row),
+                        () -> Json.document("ark.node/1", snapshot, "shown", row),
+                        () -> List.of(row.node()));
         return Exit.OK.code();
     }
 
@@ -86,17 +80,17 @@ public final class NodeCommand {
             throws InterruptedException {
         var command = new SetMode(node, NodeMode.STANDBY);
         if (!yes) {
-            var refused = new Plans(ark).confirm(ark.node().snapshot(), command);
+            var refused = new Plans(ark()).confirm(ark().node().snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, snapshot -> Progress.empty(snapshot, node));
+        return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.empty(snapshot, node));
     }
 
     @Command(name = "resume", description = "Lets a node in standby run resources again.")
     int resume(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        return new CommandSubmitter(ark).now(new SetMode(node, NodeMode.ONLINE));
+        return new CommandSubmitter(ark()).now(new SetMode(node, NodeMode.ONLINE));
     }
 
     @Command(
@@ -120,13 +114,13 @@ public final class NodeCommand {
                     Duration wait)
             throws InterruptedException {
         if (wait != null) {
-            var turn = new MaintenanceTurn(ark, node, wait);
+            var turn = new MaintenanceTurn(ark(), node, wait);
             return switch (onOff) {
                 case ON -> turn.begin();
                 case OFF -> turn.end();
             };
         }
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .applied(new SetMode(
                         node,
                         switch (onOff) {
@@ -143,9 +137,9 @@ public final class NodeCommand {
     int confirmLost(
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var command = new ConfirmLost(node, Lookup.node(snapshot, node).incarnation(), "an operator");
-        return new Plans(ark)
+        return new Plans(ark())
                 .vouched(
                         snapshot,
                         command,
@@ -162,11 +156,11 @@ public final class NodeCommand {
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class) @Nullable Tag tag,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var known = Lookup.node(snapshot, node);
         var left = tag == null ? ReleaseConfirmations.left(snapshot.state(), known) : new TreeSet<>(Set.of(tag));
         var question = "If any part of " + (left.isEmpty() ? "it" : Names.of(left)) + " still runs on " + node
                 + ", two nodes will run it at the same time. Are you sure it is stopped there?";
-        return new Plans(ark).vouched(snapshot, new ConfirmReleased(node, known.incarnation(), left), yes, question);
+        return new Plans(ark()).vouched(snapshot, new ConfirmReleased(node, known.incarnation(), left), yes, question);
     }
 }

@@ -6,11 +6,11 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.dryrun.DryRun;
@@ -29,9 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "drain",
         description = "Like standby, but refuses if a service would have no node, and waits until all run elsewhere.")
-final class NodeDrainCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
     private NodeId node = Placeholders.NODE;
 
@@ -41,13 +39,9 @@ final class NodeDrainCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    NodeDrainCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         Lookup.node(snapshot, node);
         var command = new SetMode(node, NodeMode.STANDBY);
         var services = Hierarchies.all(snapshot.state()).stream()
@@ -64,12 +58,12 @@ final class NodeDrainCommand implements Callable<Integer> {
         services.forEach(
                 tag -> requireSuccessor(snapshot, tag, after.placementOf(tag).owner()));
         if (!yes) {
-            var refused = new Plans(ark).confirm(snapshot, command);
+            var refused = new Plans(ark()).confirm(snapshot, command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, now -> Progress.drained(now, node, services));
+        return new CommandSubmitter(ark()).service(command, wait, now -> Progress.drained(now, node, services));
     }
 
     /** A node that has just died counts as lost only when a majority has noticed it. */

@@ -2,11 +2,11 @@ package io.genericark.shell.command.node;
 
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.dryrun.Simulations;
 import io.genericark.shell.render.PlanText;
@@ -22,36 +22,30 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fence",
         description = "Powers another node off with the fencing kit, without stopping its services first. Asks first.")
-final class NodeFenceCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class NodeFenceCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
     private NodeId node = Placeholders.NODE;
 
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
 
-    NodeFenceCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         requirePossible(snapshot);
         if (!yes) {
             var steps = Simulations.lose(snapshot.state(), node, snapshot.nowMillis());
-            ark.tell(PlanText.of(steps, ark.console().page()).stripTrailing());
-            var refused = new Plans(ark).ask(ark.say(Message.of("Power {} off?", node)));
+            ark().tell(PlanText.of(steps, ark().console().page()).stripTrailing());
+            var refused = new Plans(ark()).ask(ark().say(Message.of("Power {} off?", node)));
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        ark.node().fence(node);
-        ark.print(
-                () -> ark.say(Message.of("{} is off. It stays off until somebody starts it", node)) + "\n",
-                () -> Json.document("ark.fenced/1", snapshot, "fenced", node),
-                () -> List.of(node.value()));
+        ark().node().fence(node);
+        ark().print(
+                        () -> ark().say(Message.of("{} is off. It stays off until somebody starts it", node)) + "\n",
+                        () -> Json.document("ark.fenced/1", snapshot, "fenced", node),
+                        () -> List.of(node.value()));
         return Exit.OK.code();
     }
 

@@ -2,8 +2,8 @@ package io.genericark.shell.command.node;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.RemoveNode;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.Exit;
@@ -19,9 +19,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Removes a node for good; asks first. If it runs, it moves its resources to other nodes and stops."
                         + " A node that is still being added is not added.")
-final class NodeRemoveCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
     private NodeId node = new NodeId("unnamed");
 
@@ -31,18 +29,14 @@ final class NodeRemoveCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    NodeRemoveCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var question = "The resources on " + node + " move to other nodes, and ark stops there. Remove " + node + "?";
-        if (!yes && !ark.console().confirms(question)) {
-            ark.tell("nothing was done");
+        if (!yes && !ark().console().confirms(question)) {
+            ark().tell("nothing was done");
             return Exit.FAILED.code();
         }
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .service(new RemoveNode(node), wait, snapshot -> NodeChangeView.removed(snapshot, node));
     }
 }

@@ -3,9 +3,9 @@ package io.genericark.shell.command.node;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.AddNode;
 import io.genericark.core.state.NodeAddress;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.view.NodeChangeView;
@@ -23,9 +23,7 @@ import picocli.CommandLine.Parameters;
                 "Replaces a node by a new one, in the order that is safe: a dead node is removed first, a running one stops"
                         + " when the new one has joined. Start ark agent on the new node as for 'ark node add'.",
         footer = {"", "Example: ark node replace node-c node-d 10.0.0.4"})
-final class NodeReplaceCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "OLD",
@@ -52,15 +50,11 @@ final class NodeReplaceCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    NodeReplaceCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var address = new NodeAddress(consensus, paths);
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .service(
                         new AddNode(node, Lookup.node(snapshot, old).role(), address, new TreeMap<>(), old),
                         wait,

@@ -5,8 +5,8 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.SetAddress;
 import io.genericark.core.command.Command.SetSite;
 import io.genericark.core.state.NodeAddress;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -24,12 +24,10 @@ import picocli.CommandLine.Parameters;
             "Or names the site of a node, for the policy failover=site; an empty name removes it."
         },
         footer = {"", "Examples: ark node set node-c address=10.0.0.9", "          ark node set node-c site=tokyo"})
-final class NodeSetCommand implements Callable<Integer> {
+final class NodeSetCommand extends Subcommand implements Callable<Integer> {
     private static final String ADDRESS = "address=";
     private static final String CONSENSUS = "consensus=";
     private static final String SITE = "site=";
-
-    private final Ark ark;
 
     @Parameters(index = "0", paramLabel = "NODE", completionCandidates = NodeNames.class)
     private NodeId node = new NodeId("unnamed");
@@ -41,10 +39,6 @@ final class NodeSetCommand implements Callable<Integer> {
             description = "address=HOST[:PORT], with a comma between several communication paths; consensus=HOST:PORT;"
                     + " site=NAME")
     private List<String> words = List.of();
-
-    NodeSetCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Override
     public Integer call() {
@@ -68,7 +62,7 @@ final class NodeSetCommand implements Callable<Integer> {
                                 node));
             }
         }
-        var submitter = new CommandSubmitter(ark);
+        var submitter = new CommandSubmitter(ark());
         var movesNowhere = paths.isEmpty() && consensus.isEmpty();
         var exit = movesNowhere && site.isPresent()
                 ? Exit.OK.code()

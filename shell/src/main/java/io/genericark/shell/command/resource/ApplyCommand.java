@@ -2,9 +2,9 @@ package io.genericark.shell.command.resource;
 
 import io.genericark.core.Message;
 import io.genericark.core.command.Command.Switchover;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.session.CommandFailure;
@@ -19,9 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "apply",
         description = "Carries out a plan of switchover --plan without asking, unless the plan has changed since.")
-public final class ApplyCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class ApplyCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "PLAN-ID", description = "as printed by ark switchover --plan")
     private String id = "";
 
@@ -31,13 +29,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    ApplyCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         Plans.requireQuorum(snapshot);
         var command = SwitchoverPlan.commandOf(snapshot.state(), id, "")
                 .orElseThrow(() -> new CommandFailure(
@@ -53,7 +47,7 @@ public final class ApplyCommand implements Callable<Integer> {
                             command.tag(),
                             command.to()));
         }
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .service(
                         new Switchover(command.tag(), command.to(), reason, command.overlook()),
                         wait,

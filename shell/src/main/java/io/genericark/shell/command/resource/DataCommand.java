@@ -5,10 +5,10 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.AcceptData;
 import io.genericark.core.command.Command.OutdateData;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.DataText;
@@ -20,13 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "data", description = "Shows which nodes have a current copy of replicated data, as data status does.")
-public final class DataCommand implements Callable<Integer> {
-    private final Ark ark;
-
-    DataCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class DataCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return status();
@@ -34,16 +28,16 @@ public final class DataCommand implements Callable<Integer> {
 
     @Command(name = "status", description = "Shows the state of each copy. Exit code 3 if one is not current.")
     int status() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var copies = DataView.of(snapshot.state());
         var behind = copies.stream().filter(copy -> !copy.current()).toList();
-        ark.print(
-                () -> ark.banner(snapshot)
-                        + DataText.of(copies, snapshot, ark.console().page()),
-                () -> Json.document("ark.data/1", snapshot, "copies", copies),
-                () -> behind.stream()
-                        .map(copy -> copy.tag() + " " + copy.node())
-                        .toList());
+        ark().print(
+                        () -> ark().banner(snapshot)
+                                + DataText.of(copies, snapshot, ark().console().page()),
+                        () -> Json.document("ark.data/1", snapshot, "copies", copies),
+                        () -> behind.stream()
+                                .map(copy -> copy.tag() + " " + copy.node())
+                                .toList());
         return (behind.isEmpty() && snapshot.hasQuorum() ? Exit.OK : Exit.DEGRADED).code();
     }
 
@@ -55,10 +49,10 @@ public final class DataCommand implements Callable<Integer> {
             @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var command = new AcceptData(tag, node, snapshot.state().dataOf(tag).version());
         var question = Message.of("The writes that the copy of {} on {} lacks will be lost. Use it?", tag, node);
-        return new Plans(ark).vouched(snapshot, command, yes, ark.say(question));
+        return new Plans(ark()).vouched(snapshot, command, yes, ark().say(question));
     }
 
     @Command(
@@ -66,7 +60,7 @@ public final class DataCommand implements Callable<Integer> {
             description = "For the handlers of replicated storage: marks the copies on all other nodes as outdated."
                     + " Only after exit code 0 may this node write alone.")
     int outdate(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark)
-                .now(new OutdateData(tag, ark.node().snapshot().report().node()));
+        return new CommandSubmitter(ark())
+                .now(new OutdateData(tag, ark().node().snapshot().report().node()));
     }
 }

@@ -3,8 +3,8 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.AnswerFailover;
 import io.genericark.core.placement.FailoverAnswer;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.view.Progress;
@@ -16,17 +16,11 @@ import picocli.CommandLine.Parameters;
         name = "failover",
         description =
                 "Answers whether a service with the policy failover=ask may fail over; ark status shows the questions.")
-public final class FailoverCommand {
-    private final Ark ark;
-
-    FailoverCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class FailoverCommand extends Subcommand {
     @Command(name = "approve", description = "Lets the hierarchy of a resource fail over to the best node.")
     int approve(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag, @Mixin WaitOptions wait)
             throws InterruptedException {
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .service(
                         new AnswerFailover(tag, FailoverAnswer.APPROVE),
                         wait,
@@ -37,6 +31,6 @@ public final class FailoverCommand {
             name = "reject",
             description = "Keeps it out of service until its own node can take it again, or until you restore it.")
     int reject(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark).now(new AnswerFailover(tag, FailoverAnswer.REJECT));
+        return new CommandSubmitter(ark()).now(new AnswerFailover(tag, FailoverAnswer.REJECT));
     }
 }

@@ -2,10 +2,10 @@ package io.genericark.shell.command.resource;
 
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Remove;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.view.Progress;
@@ -16,9 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "remove", description = "Takes a resource and everything that needs it out of service; asks first.")
-public final class RemoveCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class RemoveCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
@@ -28,19 +26,15 @@ public final class RemoveCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    RemoveCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var command = new Remove(tag);
         if (!yes) {
-            var refused = new Plans(ark).confirm(ark.node().snapshot(), command);
+            var refused = new Plans(ark()).confirm(ark().node().snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
+        return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
     }
 }

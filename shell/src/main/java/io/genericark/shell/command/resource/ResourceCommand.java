@@ -7,8 +7,8 @@ import io.genericark.core.command.Command.Depend;
 import io.genericark.core.command.Command.SetMonitoring;
 import io.genericark.core.command.Command.Undepend;
 import io.genericark.core.resource.Monitoring;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.OnOff;
 import picocli.CommandLine.Command;
@@ -30,37 +30,31 @@ import picocli.CommandLine.Parameters;
             ResourcePreflightCommand.class,
             ResourcePlanCommand.class
         })
-public final class ResourceCommand {
-    private final Ark ark;
-
-    ResourceCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class ResourceCommand extends Subcommand {
     @Command(name = "depend", description = "PARENT needs CHILD: CHILD is restored first and removed last.")
     int depend(
             @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
             @Parameters(paramLabel = "CHILD", completionCandidates = TagNames.class) Tag child) {
-        return new CommandSubmitter(ark).now(new Depend(parent, child));
+        return new CommandSubmitter(ark()).now(new Depend(parent, child));
     }
 
     @Command(name = "undepend", description = "Removes the dependency of PARENT on CHILD.")
     int undepend(
             @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
             @Parameters(paramLabel = "CHILD", completionCandidates = TagNames.class) Tag child) {
-        return new CommandSubmitter(ark).now(new Undepend(parent, child));
+        return new CommandSubmitter(ark()).now(new Undepend(parent, child));
     }
 
     @Command(name = "delete", description = "Deletes a resource. It must be out of service and have no dependencies.")
     int delete(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark).now(new DeleteResource(tag));
+        return new CommandSubmitter(ark()).now(new DeleteResource(tag));
     }
 
     @Command(
             name = "clear",
             description = "Clears recorded failures of a hierarchy, so that those nodes are tried again at once.")
     int clear(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark).now(new ClearFailures(tag));
+        return new CommandSubmitter(ark()).now(new ClearFailures(tag));
     }
 
     @Command(
@@ -71,7 +65,7 @@ public final class ResourceCommand {
     int maintenance(
             @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
             @Parameters(paramLabel = "on|off") OnOff onOff) {
-        return new CommandSubmitter(ark)
+        return new CommandSubmitter(ark())
                 .now(new SetMonitoring(
                         tag,
                         switch (onOff) {

@@ -12,13 +12,13 @@ import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.ParameterNames;
@@ -41,9 +41,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "create", description = "Creates a resource, out of service. To bring it in service: ark restore TAG.")
-final class ResourceCreateCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class ResourceCreateCommand extends Subcommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TAG", description = "name of the resource, unique in the cluster")
     private Tag tag = Placeholders.TAG;
 
@@ -86,10 +84,6 @@ final class ResourceCreateCommand implements Callable<Integer> {
             descriptionKey = PolicyHelp.KEY)
     private Map<String, String> policy = new LinkedHashMap<>();
 
-    ResourceCreateCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Spec
     void describePolicies(CommandSpec spec) {
         spec.resourceBundle(new PolicyHelp());
@@ -99,7 +93,7 @@ final class ResourceCreateCommand implements Callable<Integer> {
     public Integer call() {
         parameters = new LinkedHashMap<>(parameters);
         parameters.putAll(named);
-        var found = KitCheck.find(ark.node().kitsToUse(kit), kit);
+        var found = KitCheck.find(ark().node().kitsToUse(kit), kit);
         var given = NodeParameters.split(parameters);
         KitCheck.complete(found, given);
         var colocation = PolicyTable.COLOCATION.change(Colocation.ANY, PolicyTable.COLOCATION.takeFrom(policy));
@@ -114,23 +108,23 @@ final class ResourceCreateCommand implements Callable<Integer> {
                 PolicyTable.RESOURCE.change(policyOf(found), policy),
                 io.genericark.core.resource.DesiredState.OUT_OF_SERVICE,
                 io.genericark.core.resource.Monitoring.ON);
-        var exit = new CommandSubmitter(ark).now(new CreateResource(resource));
+        var exit = new CommandSubmitter(ark()).now(new CreateResource(resource));
         if (!failover.equals(FailoverPolicy.DEFAULT)) {
-            new CommandSubmitter(ark).quietly(new SetFailover(tag, failover));
+            new CommandSubmitter(ark()).quietly(new SetFailover(tag, failover));
         }
         if (!colocation.equals(Colocation.ANY)) {
-            new CommandSubmitter(ark).quietly(new SetColocation(tag, colocation));
+            new CommandSubmitter(ark()).quietly(new SetColocation(tag, colocation));
         }
         warnWhereMissing(resource, found);
         tellLongRelease(resource);
-        PasswordHints.of(tag, parameters).forEach(ark::tell);
+        PasswordHints.of(tag, parameters).forEach(ark()::tell);
         return exit;
     }
 
     private void tellLongRelease(Resource resource) {
         var millis = resource.policy().releaseMillis();
         if (millis > 0 && !policy.containsKey("release")) {
-            ark.tell(Message.of(
+            ark().tell(Message.of(
                     "note: with this kit a release of {} may take {}, and after a failover the next node waits"
                             + " for it. To change that: ark resource set {} --policy release=TIME",
                     tag,
@@ -141,7 +135,7 @@ final class ResourceCreateCommand implements Callable<Integer> {
 
     /** The kit may be installed there later; until then the resource cannot run there. */
     private void warnWhereMissing(Resource resource, AdminReply.Kit kit) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var row = KitRow.of(snapshot, KitCompatibility.bare(resource.kit()));
         var known = snapshot.state().resources().getOrDefault(resource.tag(), resource);
         var missing = row.places().stream()
@@ -150,7 +144,7 @@ final class ResourceCreateCommand implements Callable<Integer> {
                 .filter(n -> known.priorities().containsKey(new NodeId(n)))
                 .toList();
         if (!missing.isEmpty() && resource.kit().indexOf(':') < 0) {
-            ark.tell(Message.of(
+            ark().tell(Message.of(
                     "warning: kit {} is not installed on {}, so {} cannot run there. Next{}",
                     row.kit(),
                     String.join(" ", missing),

@@ -1,7 +1,7 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.view.ResourceRow;
 import io.genericark.shell.view.StatusView;
@@ -9,22 +9,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 @Command(name = "list", description = "Lists the resources, parents before their children.")
-final class ResourceListCommand implements Callable<Integer> {
-    private final Ark ark;
-
-    ResourceListCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+final class ResourceListCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var status = StatusView.of(snapshot);
-        ark.print(
-                () -> ark.banner(snapshot)
-                        + new StatusText(status, ark.console().page()).resources(),
-                () -> Json.document("ark.resources/1", snapshot, "resources", status.resources()),
-                () -> status.resources().stream().map(ResourceRow::tag).toList());
+        ark().print(
+                        () -> ark().banner(snapshot)
+                                + new StatusText(status, ark().console().page()).resources(),
+                        () -> Json.document("ark.resources/1", snapshot, "resources", status.resources()),
+                        () -> status.resources().stream().map(ResourceRow::tag).toList());
         return 0;
     }
 }

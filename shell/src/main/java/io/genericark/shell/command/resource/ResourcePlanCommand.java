@@ -2,10 +2,10 @@ package io.genericark.shell.command.resource;
 
 import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
 import java.util.concurrent.Callable;
@@ -13,25 +13,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "plan", description = "Shows what a restore on the node that answers would change. Changes nothing.")
-final class ResourcePlanCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class ResourcePlanCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
-    ResourcePlanCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
-        var seen = Inspections.ask(ark, snapshot, tag, Inspection.PLAN, "plan");
-        ark.print(
-                () -> tag + " on " + snapshot.report().node() + ": " + Inspections.text(seen)
-                        + (seen.outcome().equals("OK") && seen.lines().isEmpty() ? "nothing would change\n" : ""),
-                () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
-                seen::lines);
+        var snapshot = ark().node().snapshot();
+        var seen = Inspections.ask(ark(), snapshot, tag, Inspection.PLAN, "plan");
+        ark().print(
+                        () -> tag + " on " + snapshot.report().node() + ": " + Inspections.text(seen)
+                                + (seen.outcome().equals("OK") && seen.lines().isEmpty()
+                                        ? "nothing would change\n"
+                                        : ""),
+                        () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
+                        seen::lines);
         if (!seen.outcome().equals("OK")) {
             return Exit.FAILED.code();
         }

@@ -2,9 +2,9 @@ package io.genericark.shell.command.resource;
 
 import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.TreeText;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -17,24 +17,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "tree", description = "Shows dependencies as trees: all hierarchies, or only that of TAG.")
-final class ResourceTreeCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class ResourceTreeCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class)
     private @Nullable Tag tag;
 
-    ResourceTreeCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var rows = rows(snapshot);
-        ark.print(
-                () -> ark.banner(snapshot) + TreeText.of(rows, ark.console().page()),
-                () -> Json.document("ark.resources/1", snapshot, "resources", rows),
-                () -> rows.stream().map(ResourceRow::tag).toList());
+        ark().print(
+                        () -> ark().banner(snapshot)
+                                + TreeText.of(rows, ark().console().page()),
+                        () -> Json.document("ark.resources/1", snapshot, "resources", rows),
+                        () -> rows.stream().map(ResourceRow::tag).toList());
         return 0;
     }
 

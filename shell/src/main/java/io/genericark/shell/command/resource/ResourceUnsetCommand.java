@@ -4,12 +4,12 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.UnsetParameters;
 import io.genericark.core.resource.Resource;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;
@@ -25,9 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "unset",
         description =
                 "Removes parameters of a resource, so that the defaults of its kit apply from the next restore on.")
-final class ResourceUnsetCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class ResourceUnsetCommand extends Subcommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
@@ -38,19 +36,15 @@ final class ResourceUnsetCommand implements Callable<Integer> {
             description = "NODE/NAME: only the value that this node has instead of the common one")
     private List<String> names = new ArrayList<>();
 
-    ResourceUnsetCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var resource = Lookup.resource(ark.node().snapshot(), tag);
+        var resource = Lookup.resource(ark().node().snapshot(), tag);
         var written = new TreeMap<String, String>();
         names.forEach(name -> written.put(name, ""));
         var removed = NodeParameters.split(written);
         KitCheck.optional(
-                KitCheck.find(ark.node().kitsToUse(resource.kit()), resource.kit()), remaining(resource, removed));
-        var submitter = new CommandSubmitter(ark);
+                KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit()), remaining(resource, removed));
+        var submitter = new CommandSubmitter(ark());
         if (!removed.everywhere().isEmpty()) {
             submitter.now(new UnsetParameters(
                     tag, null, new TreeSet<>(removed.everywhere().keySet())));

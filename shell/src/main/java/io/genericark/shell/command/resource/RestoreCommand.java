@@ -5,9 +5,9 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Restore;
 import io.genericark.core.kit.KitOverride;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -20,9 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "restore", description = "Brings a resource and what it needs in service, on the best node or on NODE.")
-public final class RestoreCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class RestoreCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
@@ -35,17 +33,13 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    RestoreCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var kitOverride = force ? KitOverride.KITS : KitOverride.NOTHING;
-        var code = new CommandSubmitter(ark)
+        var code = new CommandSubmitter(ark())
                 .service(new Restore(tag, on, kitOverride), wait, snapshot -> Progress.toService(snapshot, tag, on));
-        if (ark.node().snapshot().state().placementOf(tag).restoredWith().containsKey(tag)) {
-            ark.tell(Message.of(
+        if (ark().node().snapshot().state().placementOf(tag).restoredWith().containsKey(tag)) {
+            ark().tell(Message.of(
                     "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
                     tag,
                     tag));

@@ -4,10 +4,10 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -21,9 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "switchover",
         description = "Moves the hierarchy of a resource to another node; shows the plan and asks first.")
-public final class SwitchoverCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class SwitchoverCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
@@ -50,22 +48,18 @@ public final class SwitchoverCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    SwitchoverCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var command = new Switchover(tag, to, reason, force ? KitOverride.KITS : KitOverride.NOTHING);
         if (plan) {
-            return new Plans(ark).print(ark.node().snapshot(), new Switchover(tag, to, "", command.overlook()));
+            return new Plans(ark()).print(ark().node().snapshot(), new Switchover(tag, to, "", command.overlook()));
         }
         if (!yes) {
-            var refused = new Plans(ark).confirm(ark.node().snapshot(), command);
+            var refused = new Plans(ark()).confirm(ark().node().snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark).service(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
+        return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
     }
 }

@@ -1,7 +1,7 @@
 package io.genericark.shell.command.status;
 
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.QuorumText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.QuorumView;
@@ -10,13 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 @Command(name = "quorum", description = "Shows whether this node reaches a majority, as quorum status does.")
-public final class QuorumCommand implements Callable<Integer> {
-    private final Ark ark;
-
-    QuorumCommand(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class QuorumCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return status();
@@ -24,12 +18,13 @@ public final class QuorumCommand implements Callable<Integer> {
 
     @Command(name = "status", description = "Shows voters, lease and consensus. Exit code 3 without quorum.")
     int status() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var quorum = QuorumView.of(snapshot);
-        ark.print(
-                () -> ark.banner(snapshot) + QuorumText.of(snapshot.report().node(), quorum),
-                () -> Json.document("ark.quorum/1", snapshot, "voting", quorum),
-                () -> List.of(quorum.quorum()));
+        ark().print(
+                        () -> ark().banner(snapshot)
+                                + QuorumText.of(snapshot.report().node(), quorum),
+                        () -> Json.document("ark.quorum/1", snapshot, "voting", quorum),
+                        () -> List.of(quorum.quorum()));
         return quorum.isReached() ? Exit.OK.code() : Exit.DEGRADED.code();
     }
 }

@@ -7,10 +7,10 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.rehearsal.RehearsedResource;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeRehearsals;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.RehearsalText;
 import io.genericark.shell.session.EachNode;
@@ -36,9 +36,7 @@ import picocli.CommandLine.Parameters;
             "Every node also does this each night (ark.rehearsal.at); what got worse is an alert.",
             "Exit code 1 if a takeover would fail, 3 if something got worse or is not known."
         })
-public final class RehearseCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class RehearseCommand extends Subcommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "TAG",
             arity = "0..1",
@@ -55,13 +53,9 @@ public final class RehearseCommand implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "TIME", description = "how long to wait for the nodes; default: 10m")
     private Duration timeout = Duration.ofMinutes(10);
 
-    RehearseCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var hierarchies = tag == null
                 ? List.copyOf(Hierarchies.all(snapshot.state()))
                 : List.of(Hierarchies.of(
@@ -71,7 +65,7 @@ public final class RehearseCommand implements Callable<Integer> {
         var nodes = hierarchies.stream()
                 .flatMap(hierarchy -> RehearsalView.nodes(snapshot.state(), hierarchy).stream())
                 .collect(Collectors.toSet());
-        var rehearsals = new NodeRehearsals(ark, timeout);
+        var rehearsals = new NodeRehearsals(ark(), timeout);
         var found = EachNode.ask(nodes, node -> last || accept ? stored(node, tags) : rehearsals.run(node, tags));
         var missing = new TreeMap<NodeId, Message>();
         found.missing().forEach((node, failure) -> {
@@ -81,22 +75,24 @@ public final class RehearseCommand implements Callable<Integer> {
             missing.put(node, failure.message());
         });
         var view = RehearsalView.of(snapshot.state(), hierarchies, found.answers(), missing);
-        ark.print(
-                () -> ark.banner(snapshot)
-                        + RehearsalText.of(
-                                view, snapshot.nowMillis(), ark.console().page()),
-                () -> Json.document("ark.rehearsal/1", snapshot, "takeovers", view.takeovers()),
-                () -> view.takeovers().stream()
-                        .filter(each -> each.result() != Result.READY)
-                        .map(each -> each.service() + " " + each.node())
-                        .toList());
+        ark().print(
+                        () -> ark().banner(snapshot)
+                                + RehearsalText.of(
+                                        view,
+                                        snapshot.nowMillis(),
+                                        ark().console().page()),
+                        () -> Json.document("ark.rehearsal/1", snapshot, "takeovers", view.takeovers()),
+                        () -> view.takeovers().stream()
+                                .filter(each -> each.result() != Result.READY)
+                                .map(each -> each.service() + " " + each.node())
+                                .toList());
         return exit(view).code();
     }
 
     private List<RehearsedResource> stored(NodeId node, SortedSet<Tag> tags) {
         AdminRequest.ToNode request =
                 accept ? new AdminRequest.AcceptRehearsal(node, tags) : new AdminRequest.Rehearsals(node);
-        return ark.node().order(request, AdminReply.Rehearsed.class).resources();
+        return ark().node().order(request, AdminReply.Rehearsed.class).resources();
     }
 
     private static Exit exit(RehearsalView view) {

@@ -3,8 +3,8 @@ package io.genericark.shell.command.status;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagAndNodeNames;
 import io.genericark.shell.render.WhyText;
 import io.genericark.shell.session.CommandFailure;
@@ -18,24 +18,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "why", description = "Explains why a resource is where it is, or why a node is in its state.")
-public final class WhyCommand implements Callable<Integer> {
-    private final Ark ark;
-
+public final class WhyCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG|NODE", completionCandidates = TagAndNodeNames.class)
     private String name = "";
 
-    WhyCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = ark().node().snapshot();
         var why = why(snapshot);
-        ark.print(
-                () -> ark.banner(snapshot) + WhyText.of(why, ark.console().page(), ZoneId.systemDefault()),
-                () -> Json.document("ark.why/1", snapshot, "why", why),
-                () -> List.of(why.subject()));
+        ark().print(
+                        () -> ark().banner(snapshot)
+                                + WhyText.of(why, ark().console().page(), ZoneId.systemDefault()),
+                        () -> Json.document("ark.why/1", snapshot, "why", why),
+                        () -> List.of(why.subject()));
         return Exit.OK.code();
     }
 

@@ -2,10 +2,10 @@ package io.genericark.shell.command.vip;
 
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -25,30 +25,24 @@ import picocli.CommandLine.Parameters;
             "Saves what the kit of a VIP observes: tables, attachments, interfaces, filters. Read-only; works on any node.",
             "Use it anywhere with ark vip plan, verify and trace: --from-snapshot FILE --to NODE."
         })
-final class VipSnapshotCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class VipSnapshotCommand extends Subcommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
     @Parameters(index = "1", paramLabel = "FILE", description = "must not exist yet")
     private Path file = Path.of("");
 
-    VipSnapshotCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         if (Files.exists(file)) {
             throw taken();
         }
-        var snapshot = ark.node().snapshot();
-        write(Inspections.snapshot(ark, snapshot, tag));
-        ark.print(
-                () -> "wrote " + file + "\nNext: ark vip plan --from-snapshot " + file + " --to NODE\n",
-                () -> Json.document("ark.vip-snapshot/1", snapshot, "file", file.toString()),
-                () -> List.of(file.toString()));
+        var snapshot = ark().node().snapshot();
+        write(Inspections.snapshot(ark(), snapshot, tag));
+        ark().print(
+                        () -> "wrote " + file + "\nNext: ark vip plan --from-snapshot " + file + " --to NODE\n",
+                        () -> Json.document("ark.vip-snapshot/1", snapshot, "file", file.toString()),
+                        () -> List.of(file.toString()));
         return Exit.OK.code();
     }
 

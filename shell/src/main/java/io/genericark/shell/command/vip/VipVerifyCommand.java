@@ -3,7 +3,7 @@ package io.genericark.shell.command.vip;
 import io.genericark.crossregion.walk.ReachabilityCheck;
 import io.genericark.crossregion.walk.WalkJson;
 import io.genericark.crossregion.walk.WalkText;
-import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,26 +17,20 @@ import picocli.CommandLine.Mixin;
             "Checks that packets from every VPC and from on premises reach a VIP and return: now, or after a move to --to.",
             "Names what is missing, with the command that adds it. Exit code 1 if some do not arrive."
         })
-final class VipVerifyCommand implements Callable<Integer> {
-    private final Ark ark;
-
+final class VipVerifyCommand extends Subcommand implements Callable<Integer> {
     @Mixin
     private VipOptions vips = new VipOptions();
 
     @Mixin
     private WalkOptions options = new WalkOptions();
 
-    VipVerifyCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var walks = options.walks(ark, vips);
-        ark.print(
-                () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
-                () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),
-                () -> wrongTables(walks));
+        var walks = options.walks(ark(), vips);
+        ark().print(
+                        () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
+                        () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),
+                        () -> wrongTables(walks));
         return walks.stream().allMatch(ReachabilityCheck::isGood) ? Exit.OK.code() : Exit.FAILED.code();
     }
 
