@@ -13,6 +13,8 @@ always starts read-only and follows nobody, so a node that returns cannot be a s
 A replica acknowledges a commit when it is in its relay log, and MariaDB discards the relay log whenever replication is
 started. So a replica may lack commits that it has acknowledged. A server that still has them all is called complete here.
 It is marked (COMPLETE) when it has caught up with a primary, and each start of the server or of replication clears the mark.
+
+The database user owns DATA and DATA.ark, and could redirect root with a link there. So that user does all work in them.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ from __future__ import annotations
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
     from typing import Literal
-    from ark import Context, ExecResult, Finding, HealthWords, Kit
+    from ark import Context, Copy, ExecResult, Finding, HealthWords, Kit
 
 kit: Kit = {
     'summary': 'MariaDB, with its data on a shared disk or with replication',
@@ -61,17 +63,39 @@ for process in /proc/[0-9]*; do
 done
 '''
 
-# The release step. It also takes the server away from the primary resource.
-RELEASE = SIGNAL + 'rm -f -- "$1.ark/primary"'
+# The release step. It also takes the server away from the primary resource, as the user $3.
+RELEASE = SIGNAL + r'''
+[ -e "$1.ark/primary" ] || exit 0
+as=
+if [ "$(id -u)" = 0 ]; then as="setpriv --reuid $3 --regid $(id -g "$3") --init-groups"; fi
+exec $as rm -f -- "$1.ark/primary"
+'''
+
+# Replaces the file $1 with the input, in one step.
+WRITE = 'new=$(mktemp "$1.XXXXXX"); cat > "$new"; chmod 644 "$new"; sync "$new"; mv -fT "$new" "$1"'
+
+# Ends with 3 if this user can neither write next to $1 nor replace a directory above it.
+OUT_OF_REACH = r'''
+directory=${1%/*}
+[ -w "$directory/" ] && exit 0
+while [ -n "$directory" ]; do
+  if [ -O "$directory" ] || { [ -w "$directory" ] && [ ! -k "$directory" ]; }; then exit 0; fi
+  directory=${directory%/*}
+done
+exit 3
+'''
 
 DURABILITY = 'select @@innodb_flush_log_at_trx_commit in (1, 3) and (not @@log_bin or @@sync_binlog = 1) as durable'
 
 # The mark is a switch that other members can read, and that changes nothing with GTIDs: when master.info is written.
 COMPLETE = 'rpl_semi_sync_slave_delay_master'
 
+NEVER_MILLIS = 4294967295  # 49 days; after this timeout MariaDB acknowledges commits that no replica has
+
 STATUS = f'''show slave status;
 select @@read_only as read_only, @@gtid_binlog_pos as logged, @@gtid_slave_pos as applied, @@gtid_binlog_state as history,
   @@{COMPLETE} as caught_up, @@rpl_semi_sync_master_enabled as waits,
+  @@rpl_semi_sync_master_timeout < {NEVER_MILLIS} or not @@rpl_semi_sync_master_wait_no_slave as gives_up,
   (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_SLAVE_STATUS') as acknowledges,
   (select variable_value from information_schema.global_status where variable_name = 'SLAVES_CONNECTED') as replicas,
   (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_CLIENTS') as acknowledging'''
@@ -85,13 +109,9 @@ mariadb-dump --no-defaults "$@" --all-databases --routines --events --hex-blob -
     --init-command='set sql_log_bin = 0'
 '''
 
-# Moves $1 to $2, and data that was there to $3.
-REPLACE = 'if [ -d "$2/mysql" ]; then rm -rf "$3"; mv -T "$2" "$3"; fi; mv -T "$1" "$2"'
-
 BUSY = (1040, 1053, 1203, 1226)  # too many connections, or it is shutting down
 ACCESS_DENIED = (1044, 1045, 1227, 1698)
 CANNOT_SEND_BINLOG = '1236'
-NEVER_MILLIS = 4294967295  # 49 days; after this timeout MariaDB acknowledges commits that no replica has
 
 
 class Answer:
@@ -124,6 +144,7 @@ class Status:
         self.complete = fields['caught_up'] == '1' and (self.applies or not self.source)
         self.acknowledges = fields['acknowledges'] == 'ON'
         self.waits = fields['waits'] == '1'
+        self.gives_up = fields['gives_up'] == '1'  # then it does not wait for long
         self.replicas = int(fields['replicas'])
         self.acknowledging = int(fields['acknowledging'])
         self.error = (fields.get('Last_SQL_Error') or fields.get('Last_IO_Error') or '')[:300]
@@ -167,6 +188,26 @@ class Server:
         if not result.ok:
             raise self.ctx.KitError('BROKEN', f'cannot {what}: {first_error(result.stderr or result.stdout)}')
 
+    def as_user(self, *argv: str, text: str = '') -> ExecResult:
+        return self.ctx.exec(argv, user=self.user, cwd='/', input=text)
+
+    def read(self, path: str) -> str:
+        """Empty if there is no such file."""
+        return self.as_user('cat', path).stdout
+
+    def write(self, path: str, text: str = '') -> None:
+        self.must(f'write {path}', self.as_user('sh', '-ec', WRITE, 'sh', path, text=text))
+
+    def delete(self, path: str) -> None:
+        if self.ctx.exists(path):
+            self.must(f'remove {path}', self.as_user('rm', '-rf', '--', path))
+
+    def in_parent(self, *argv: str) -> ExecResult:
+        """Changes the directory that contains the data: as root only where the database user cannot interfere."""
+        if self.as_user('sh', '-c', OUT_OF_REACH, 'sh', self.data).exit_code == 3:
+            return self.ctx.exec(argv)
+        return self.as_user(*argv)
+
     def initialised(self) -> bool:
         return self.ctx.exists(f'{self.data}/mysql')
 
@@ -181,15 +222,16 @@ class Server:
         return result.stdout.split()
 
     def let_go(self) -> None:
-        self.ctx.let_go(['/bin/sh', '-c', RELEASE, 'ark-end', self.data, 'KILL'])
+        self.ctx.let_go(['/bin/sh', '-c', RELEASE, 'ark-end', self.data, 'KILL', self.user])
 
     def complaint(self) -> str:
         """The first error since the last start, or else the last line of the log."""
-        return first_error(self.ctx.exec(['tail', '-n', '100', self.log]).stdout.rpartition('Starting MariaDB')[2])
+        return first_error(self.as_user('tail', '-n', '100', self.log).stdout.rpartition('Starting MariaDB')[2])
 
     def make_own_directory(self) -> None:
         self.ctx.gate()
-        self.must(f'create {self.own}', self.ctx.exec(['install', '-d', '-o', self.user, '-m', '750', self.own]))
+        if not self.as_user('test', '-d', self.own, '-a', '-w', self.own).ok:
+            self.must(f'create {self.own} for {self.user}', self.in_parent('install', '-d', '-o', self.user, '-m', '750', self.own))
 
     def start(self, options: list[str], *, shared: bool) -> None:
         """Returns when it answers. A shared server does not belong to the resource that starts it."""
@@ -245,6 +287,8 @@ class Server:
         """The answer to a query, or the verdict on a server that gives none."""
         if not self.alive():
             return {}, health('failed', f'MariaDB does not run. Next: read {self.log}')
+        if not self.initialised():
+            return {}, health('failed', f'MariaDB runs, but its data in {self.data} is gone')
         answer = self.ask(sql)
         if answer.ok:
             return answer.fields, None
@@ -302,6 +346,7 @@ class Replication(Server):
         self.claim = f'{self.own}/primary'
         self.wanted = f'{self.own}/member'
         self.up_to_date = f'{self.own}/up-to-date'
+        self.asynchronous = f'{self.own}/asynchronous'  # when last seen, the primary did not wait for replicas
         self.second_id = f'{self.own}/second-server-id'
         self.was_primary = f'{self.data}/ark-was-primary'  # then it is complete; contains ON if its commits waited for a replica
 
@@ -346,7 +391,7 @@ class Replication(Server):
         """Replicates from that member; replication must be stopped. This discards the relay log."""
         address, port = self.members[node]
         self.ctx.gate()
-        self.ctx.remove_file(self.was_primary)
+        self.delete(self.was_primary)
         self.change(f'replicate from {node}', f'''
             set global {COMPLETE} = OFF, global rpl_semi_sync_slave_enabled = ON, global rpl_semi_sync_master_enabled = OFF;
             set global gtid_slave_pos = {quoted(self.status().position)};
@@ -389,17 +434,17 @@ class Member(Replication):
     def restore(self) -> None:
         self.let_go()
         self.make_own_directory()
-        self.ctx.write_file(self.wanted, '')
+        self.write(self.wanted)
         if self.claimed() and self.alive():
             return
-        self.ctx.remove_file(self.claim)
+        self.delete(self.claim)
         primary = self.acting()
         if not self.initialised():
             if not primary:
                 self.ctx.warn(f'{self.data} is empty, and {self.no_primary()}')
                 return
             self.copy(*primary)
-        if primary and not self.alive() and self.ctx.read_file(self.was_primary) == 'ON':
+        if primary and not self.alive() and self.read(self.was_primary) == 'ON':
             self.roll_back()
         else:
             self.start_replica()
@@ -421,9 +466,11 @@ class Member(Replication):
         The new primary may have some of them. A replica skips commits with its own server id, so this one changes its id.
         """
         self.ctx.gate()
-        self.ctx.remove_file(self.was_primary)
-        if not self.ctx.remove_file(self.second_id):
-            self.ctx.write_file(self.second_id, '')
+        self.delete(self.was_primary)
+        if self.ctx.exists(self.second_id):
+            self.delete(self.second_id)
+        else:
+            self.write(self.second_id)
         self.start_replica('--init-rpl-role=SLAVE')
 
     def join(self) -> str:
@@ -466,7 +513,7 @@ class Member(Replication):
         self.ctx.gate()
         self.stop()
         new.kill()
-        self.must(f'remove {new.data}', self.ctx.exec(['rm', '-rf', new.data]))
+        self.delete(new.data)
         self.must(f'create {new.data}', self.ctx.exec(
             ['mariadb-install-db', self.defaults, f'--datadir={new.data}', f'--auth-root-socket-user={self.user}',
              '--skip-test-db', '--skip-log-bin', tmpdir], user=self.user, cwd='/'))
@@ -483,8 +530,11 @@ class Member(Replication):
         finally:
             new.stop()
         self.ctx.gate()
-        self.must(f'move {new.data} to {self.data}',
-                  self.ctx.exec(['sh', '-ec', REPLACE, 'sh', new.data, self.data, f'{self.own}/replaced']))
+        if self.initialised():
+            old = f'{self.own}/replaced'
+            self.delete(old)
+            self.must(f'move {self.data} to {old}', self.in_parent('mv', '-T', self.data, old))
+        self.must(f'move {new.data} to {self.data}', self.in_parent('mv', '-T', new.data, self.data))
 
     def recover(self) -> None:
         if not self.claimed():
@@ -492,7 +542,7 @@ class Member(Replication):
             self.restore()
 
     def remove(self) -> None:
-        self.ctx.remove_file(self.wanted)
+        self.delete(self.wanted)
         if self.claimed() and self.alive():
             self.ctx.warn('the server keeps running until the primary resource leaves this node')
         else:
@@ -517,6 +567,10 @@ class Member(Replication):
         if not primary:
             return healthy(self.no_primary())
         node, its = primary
+        if its.waits and not its.gives_up:
+            self.delete(self.asynchronous)
+        elif not self.ctx.exists(self.asynchronous):
+            self.write(self.asynchronous)
         if mine.stuck:
             return health('failed', f'replication has stopped: {mine.error}')
         if not mine.follows(self.members[node]):
@@ -524,7 +578,7 @@ class Member(Replication):
         if not mine.complete:
             return health('drifted', f'it has not caught up with {node} since replication was started')
         if includes(f'{mine.history},{mine.received}', its.position):
-            self.ctx.write_file(self.up_to_date, f'{now[0]} {now[1]}')
+            self.write(self.up_to_date, f'{now[0]} {now[1]}')
         return healthy()
 
     def standby_check(self) -> list[Finding]:
@@ -542,16 +596,17 @@ class Primary(Replication):
                 return
         self.await_replica()
         self.ctx.gate()
-        self.ctx.write_file(self.claim, '')
+        self.write(self.claim)
         try:
             self.catch_up(self.survey())
         except self.ctx.KitError:
-            self.ctx.remove_file(self.claim)
+            self.delete(self.claim)
             raise
         self.change('end replication', 'stop slave; reset slave all')
         if not self.status().position:
             self.change('write the first GTID', 'flush privileges')  # tells copies of this data from other data
-        self.ctx.write_file(self.was_primary, self.waiting())
+        self.write(self.was_primary, self.waiting())
+        self.delete(self.asynchronous)
         self.accept_writes()
 
     def await_replica(self) -> None:
@@ -591,14 +646,14 @@ class Primary(Replication):
             return ''
         absent = ', '.join(f'{node} has no replicated data' if node in seen else f'{node} does not answer ({self.silent[node]})'
                            for node in missing)
-        synchronous = self.ctx.param('synchronous')
+        synchronous = self.ctx.param('synchronous') and not self.ctx.exists(self.asynchronous)
         for node in seen if synchronous else [self.ctx.node]:
             if node not in missing and not seen[node].complete:
                 return f'{absent}, and {node} has not caught up since MariaDB or replication was last started or stopped there'
         if synchronous:  # each commit is on two members
             return absent if len(missing) > 1 else ''
         boot, now = self.clock()
-        noted_boot, _, noted = (self.ctx.read_file(self.up_to_date) or '').partition(' ')
+        noted_boot, _, noted = self.read(self.up_to_date).partition(' ')
         if noted_boot == boot and (now - float(noted)) * 1000 < self.ctx.param('max-silence'):
             self.ctx.log.warn(f'{absent}: commits of the last {now - float(noted):.0f} s may be lost')
             return ''
@@ -626,9 +681,13 @@ class Primary(Replication):
         return 'ON' if self.ctx.param('synchronous') and self.others else 'OFF'
 
     def accept_writes(self) -> None:
-        self.change('accept writes', f'set global rpl_semi_sync_master_enabled = {self.waiting()}; set global read_only = OFF')
+        self.change('accept writes', f'''
+            set global rpl_semi_sync_master_timeout = {NEVER_MILLIS}, global rpl_semi_sync_master_wait_no_slave = ON;
+            set global rpl_semi_sync_master_enabled = {self.waiting()}; set global read_only = OFF''')
 
     def recover(self) -> None:
+        if not self.initialised():
+            raise self.ctx.KitError('BROKEN', f'the data in {self.data} is gone')
         if not (self.claimed() and self.ctx.exists(self.was_primary)):
             raise self.ctx.KitError('BROKEN', 'the server here is a replica')
         self.let_go()
@@ -644,15 +703,22 @@ class Primary(Replication):
             self.kill()
 
     def remove(self) -> None:
-        if not self.claimed():
-            return
-        if self.ctx.exists(self.was_primary):  # otherwise it is still a replica, and must keep its relay log
+        promoted = self.claimed() and self.ctx.exists(self.was_primary)
+        if promoted or self.may_accept_writes():  # otherwise it is still a replica, and must keep its relay log
             self.stop()  # ends the sessions of clients, too
-            if self.ctx.exists(self.wanted):
+            if self.ctx.exists(self.wanted) and self.initialised():
                 self.hand_over()
-        self.ctx.remove_file(self.claim)
+        elif not self.claimed():
+            return
+        self.delete(self.claim)
         if not self.ctx.exists(self.wanted):
             super().stop()
+
+    def may_accept_writes(self) -> bool:
+        """Asks the server, because the files that mark a primary may have been deleted."""
+        if not self.alive():
+            return False
+        return not self.initialised() or self.ask('select @@read_only + 0 as read_only').fields.get('read_only') == '0'
 
     def hand_over(self) -> None:
         """Starts it as a replica, so that the next primary can fetch the last commits."""
@@ -672,6 +738,8 @@ class Primary(Replication):
             return health('failed', 'the primary is read-only')
         if mine.waits != (self.waiting() == 'ON'):
             return health('drifted', f'rpl_semi_sync_master_enabled is not {self.waiting()}')
+        if mine.waits and mine.gives_up:
+            return health('drifted', 'rpl_semi_sync_master_timeout or rpl_semi_sync_master_wait_no_slave was changed')
         if mine.waits and not mine.acknowledging:
             return healthy('commits wait, because no replica acknowledges them. Next: restore a member, or go on without one:'
                            f' ark resource set {self.ctx.tag} synchronous=false trust={self.ctx.node} --now')
@@ -679,6 +747,26 @@ class Primary(Replication):
             return healthy('it was promoted with trust. Next, when all members follow:'
                            f' ark resource set {self.ctx.tag} trust= --now')
         return healthy(f'{mine.replicas} of {len(self.others)} replicas follow' if mine.replicas < len(self.others) else '')
+
+    def data_check(self) -> list[Copy]:
+        """A replica is current while it follows this server and is complete."""
+        answer = self.ask(STATUS)
+        mine = Status(answer.fields) if answer.ok else None
+        if not mine or not mine.writable:
+            return []  # quick_check reports this
+        copies: list[Copy] = [{'node': self.ctx.node, 'state': 'current'}]
+        for node in self.others:
+            its = self.status_of(node)
+            if not its or not its.follows(self.members[self.ctx.node]):
+                copies.append({'node': node, 'state': 'outdated', 'why': 'it does not follow the primary',
+                               'next': f'check the member resource of {node} and the network: ark status'})
+            elif its.complete:
+                copies.append({'node': node, 'state': 'current'})
+            else:
+                copies.append({'node': node, 'state': 'outdated', 'why': 'it has not caught up with the primary yet'})
+        if mine.waits and not mine.gives_up and all(copy['state'] == 'outdated' for copy in copies[1:]):
+            return copies[:1]  # commits wait for a replica, so a failover may still be safe: doubt() decides
+        return copies
 
     def standby_check(self) -> list[Finding]:
         """A replica belongs on a standby, and a second primary does not."""
@@ -760,3 +848,8 @@ def deep_check(ctx: Context) -> HealthWords:
 
 def standby_check(ctx: Context) -> list[Finding]:
     return of(ctx).standby_check()
+
+
+def data_check(ctx: Context) -> list[Copy]:
+    resource = of(ctx)
+    return resource.data_check() if isinstance(resource, Primary) else []

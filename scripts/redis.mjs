@@ -24,13 +24,15 @@ export const kit = {
   },
 };
 
-// Prints the pid of every Redis process in the directory $1, and sends it the signal $2.
+// Prints the pid of every Redis process in the directory $1, even if that was deleted, and sends it the signal $2.
 const SIGNAL = String.raw`
+deleted="$(realpath -m -- "$1") (deleted)"
 for process in /proc/[0-9]*; do
   read -r name 2>/dev/null < "$process/comm" || continue
   case $name in redis-server|redis-rdb-*|redis-aof-*) ;; *) continue;; esac
   pid=${'$'}{process#/proc/}
-  [ "$process/cwd" -ef "$1" ] && kill -s "$2" "$pid" 2>/dev/null && echo "$pid"
+  [ "$process/cwd" -ef "$1" ] || [ "$(readlink "$process/cwd")" = "$deleted" ] || continue
+  kill -s "$2" "$pid" 2>/dev/null && echo "$pid"
 done
 exit 0`;
 
@@ -57,6 +59,7 @@ function ask(ctx, ...command) {
 function examine(ctx) {
   const pids = signal(ctx, '0');
   if (pids.length === 0) return { health: 'failed', reason: `Redis does not run. Next: read ${file(ctx, 'redis.log')}` };
+  if (!ctx.exists(file(ctx, 'redis.conf'))) return { health: 'failed', reason: `Redis runs, but ${file(ctx, 'redis.conf')} is gone` };
   const answer = ask(ctx, 'INFO');
   if (answer.timedOut) return { health: 'unanswered', reason: 'Redis did not answer within 5 s' };
   const info = Object.fromEntries(lines(answer.stdout).map((line) => line.split(':')));
@@ -130,7 +133,7 @@ export function restore(ctx) {
     return true;
   }, { what: 'an answer of Redis' });
   if (!runs(ctx)) {
-    const last = lines(ctx.exec(['tail', '-n', '2', file(ctx, 'redis.log')]).stdout).join('; ');
+    const last = lines(ctx.exec(['tail', '-n', '2', file(ctx, 'redis.log')], { user: ctx.param('user'), cwd: '/' }).stdout).join('; ');
     throw new Error(`Redis ended: ${last}. Next: read ${file(ctx, 'redis.log')}`);
   }
 }

@@ -68,6 +68,7 @@ class PostgresqlIT {
                 inserts.begin();
                 inserts.awaitMore();
                 aKilledServerIsRecoveredOnItsNode(cluster, servers, inserts);
+                aSwitchoverToAStoppedMemberIsRefused(cluster, servers);
                 aSwitchoverAndBackLoseNothing(cluster, servers, inserts);
                 afterTheDeathOfItsNodeAnotherOneIsPromoted(cluster, servers, inserts, mode);
                 theNodeComesBackAsAStandby(cluster, servers, inserts);
@@ -137,6 +138,22 @@ class PostgresqlIT {
         assertNothingIsLost(servers, inserts, A, "kill -9 of postgres");
     }
 
+    private static void aSwitchoverToAStoppedMemberIsRefused(ScriptCluster cluster, PostgresServers servers)
+            throws Exception {
+        var postmaster = servers.postmaster(A);
+        accepted(cluster.anyNode(), new Command.Remove(member(B)));
+        TestCluster.eventually()
+                .until(() -> !cluster.node(A).look().state().dataOf(PRIMARY).isCurrentOn(B));
+
+        assertThat(cluster.node(A).submit(new Command.Switchover(PRIMARY, B, "the test wants it")))
+                .asString()
+                .contains("its copy of pg is outdated");
+
+        cluster.restore(member(B), B);
+        awaitAllWell(cluster, servers, A);
+        assertThat(servers.postmaster(A)).isEqualTo(postmaster);
+    }
+
     private static void aSwitchoverAndBackLoseNothing(
             ScriptCluster cluster, PostgresServers servers, AcknowledgedInserts inserts) throws Exception {
         for (var target : List.of(B, A)) {
@@ -188,6 +205,9 @@ class PostgresqlIT {
             cluster.awaitHealthy(member(node), node);
         }
         servers.awaitFollowing(primary, 2);
+        TestCluster.eventually()
+                .until(() -> ScriptCluster.NODES.stream()
+                        .allMatch(cluster.anyNode().look().state().dataOf(PRIMARY)::isCurrentOn));
     }
 
     private static void assertNothingIsLost(

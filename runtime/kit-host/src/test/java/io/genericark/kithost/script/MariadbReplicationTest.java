@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ContractContext;
+import io.genericark.api.DataCheck;
 import io.genericark.api.FreePort;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
@@ -173,6 +174,62 @@ class MariadbReplicationTest {
         assertThat(a.server.numbers()).containsAll(load.acknowledged());
     }
 
+    @Test
+    void removeEndsAPrimaryWhoseDataWasDeleted() throws Exception {
+        Node a = new Node("node-a");
+        begin(a);
+        long server = Services.pid(a.server.pidFile());
+        Services.run("mysql", List.of("rm", "-rf", a.server.data().toString()));
+        Health seen = kit.quickCheck(a.primary());
+
+        kit.remove(a.primary());
+
+        assertThat(Services.runs(server)).isFalse();
+        assertThat(seen).isInstanceOf(Health.Failed.class);
+    }
+
+    @Test
+    void aReplicaIsJudgedByWhatThePrimaryDoesAndNotByTheParameter() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        a.server.ask("set global rpl_semi_sync_master_timeout = 1000");
+        assertThat(kit.quickCheck(a.primary())).isInstanceOf(Health.Drifted.class);
+        kit.recover(a.primary());
+        assertThat(a.server.ask("select @@rpl_semi_sync_master_timeout")).containsExactly("4294967295");
+        b.server.ask("stop slave io_thread");
+        assertThat(a.copies()).as("while commits wait").containsExactly("node-a CURRENT");
+        kit.recover(b.member());
+
+        a.server.ask("set global rpl_semi_sync_master_enabled = OFF");
+        assertThat(kit.quickCheck(b.member())).isEqualTo(Health.healthy());
+        assertThat(a.copies()).containsExactly("node-a CURRENT", "node-b CURRENT");
+        b.server.ask("stop slave io_thread");
+        a.server.ask("insert into shop.numbers values (-1)");
+        assertThat(a.copies()).containsExactly("node-a CURRENT", "node-b OUTDATED");
+        a.die();
+
+        assertThatThrownBy(() -> kit.restore(b.primary())).hasMessageContaining("replication is asynchronous");
+    }
+
+    @Test
+    void linksOfTheDatabaseUserDoNotLeadRootElsewhere() throws Exception {
+        Node a = new Node("node-a");
+        Path ofRoot = Files.createDirectory(root.resolve("of-root"));
+        Path file = Files.writeString(ofRoot.resolve("primary"), "untouched");
+        Path own = a.server.data().resolveSibling("data.ark");
+        Services.link("mysql", own, ofRoot);
+
+        assertThatThrownBy(() -> kit.restore(a.member())).hasMessageContaining("cannot create " + own);
+        assertThatThrownBy(a::die).hasMessageContaining("Permission denied");
+        Files.delete(own);
+        Services.link("mysql", Services.directoryOf("mysql", own).resolve("member"), file);
+        kit.restore(a.member());
+
+        assertThat(file).hasContent("untouched");
+        assertThat(Files.getOwner(ofRoot).getName()).isEqualTo("root");
+    }
+
     /** As in the manual: the first node has the data and is trusted once, and the others copy it. */
     private void begin(Node first, Node... others) throws Exception {
         first.server.install(ACCOUNT);
@@ -239,6 +296,13 @@ class MariadbReplicationTest {
             parameters.putAll(Map.of("mode", "replication", "role", role, "members", members, "password", PASSWORD));
             actions.add(ContractContext.open(kit, tag, parameters).on(name).within(Duration.ofMinutes(3)));
             return actions.getLast();
+        }
+
+        List<String> copies() throws KitException {
+            return ((DataCheck) kit)
+                    .dataCheck(primary()).stream()
+                            .map(copy -> copy.node() + " " + copy.state())
+                            .toList();
         }
 
         /** Returns when the insert is in the binary log, and waits for a replica. */

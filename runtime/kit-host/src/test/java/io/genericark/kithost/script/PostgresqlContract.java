@@ -142,6 +142,42 @@ abstract class PostgresqlContract extends SampleKitContract {
     }
 
     @Test
+    void recoverReplacesAFrozenPostmaster() throws Exception {
+        kit().restore(resource());
+        long frozen = Services.pid(postmaster());
+        Services.freeze(frozen);
+        assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Unanswered.class);
+
+        kit().recover(resource());
+
+        assertThat(Services.runs(frozen)).isFalse();
+        assertThat(kit().quickCheck(resource())).isEqualTo(Health.healthy());
+    }
+
+    @Test
+    void removeEndsAServerWhoseDataWasDeleted() throws Exception {
+        kit().restore(resource());
+        long server = Services.pid(postmaster());
+        Services.run(USER, List.of("rm", "-rf", data.toString()));
+
+        kit().remove(resource());
+
+        assertThat(Services.runs(server)).isFalse();
+    }
+
+    @Test
+    void itStartsOnADiskWhoseTopDirectoryBelongsToRoot() throws Exception {
+        Path disk = data.resolveSibling(".");
+        Path sockets = Services.directoryOf(USER, disk.resolve("sockets"));
+        Services.run("root", List.of("chown", "root", disk.toString()));
+        ContractContext resource = resourceWith("socket-directory", sockets.toString());
+
+        kit().restore(resource);
+
+        assertThat(kit().quickCheck(resource)).isEqualTo(Health.healthy());
+    }
+
+    @Test
     void onAStandbyItIsReportedWhileItRuns() throws Exception {
         StandbyCheck kit = (StandbyCheck) kit();
         assertThat(kit.standbyCheck(resource())).isEmpty();

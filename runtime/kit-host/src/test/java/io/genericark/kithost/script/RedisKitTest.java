@@ -9,6 +9,7 @@ import io.genericark.api.StandbyCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,29 @@ class RedisKitTest extends SampleKitContract {
         kit().remove(resource());
 
         assertThat(((StandbyCheck) kit()).standbyCheck(resource())).isEmpty();
+    }
+
+    @Test
+    void removeEndsAServerWhoseDataWasDeleted() throws Exception {
+        kit().restore(resource());
+        long server = Services.pid(data.resolve("redis.pid"));
+        Services.run("root", List.of("rm", "-rf", data.toString()));
+        assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Failed.class);
+
+        kit().remove(resource());
+
+        assertThat(Services.runs(server)).isFalse();
+    }
+
+    @Test
+    void aLogThatLinksToAFileOfRootIsNotQuoted() throws Exception {
+        Path ofRoot = Files.writeString(data.resolveSibling("of-root"), "only for root\n");
+        Files.setPosixFilePermissions(ofRoot, PosixFilePermissions.fromString("rw-------"));
+        Services.link("redis", data.resolve("redis.log"), ofRoot);
+
+        assertThatThrownBy(() -> kit().restore(resourceWith("program", "/bin/true")))
+                .hasMessageContaining("Redis ended")
+                .hasMessageNotContaining("only for root");
     }
 
     @Test

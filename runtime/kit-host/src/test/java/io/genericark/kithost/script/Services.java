@@ -4,6 +4,7 @@ import static io.genericark.testing.Prerequisites.require;
 import static io.genericark.testing.Prerequisites.requireFile;
 import static io.genericark.testing.Prerequisites.requireRoot;
 
+import io.genericark.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,21 @@ final class Services {
         return Files.setOwner(
                 directory,
                 directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
+    }
+
+    /** Stops a process, as a frozen one; it has to be killed afterwards. */
+    static void freeze(long pid) throws IOException, InterruptedException {
+        run("root", List.of("kill", "-STOP", Long.toString(pid)));
+    }
+
+    /** Whether the process exists and is no zombie. */
+    static boolean runs(long pid) {
+        return ProcessTable.look(pid).isPresent();
+    }
+
+    /** Replaces a file with a symbolic link, as this user. */
+    static void link(String user, Path link, Path target) throws IOException, InterruptedException {
+        run(user, List.of("ln", "-sfT", target.toString(), link.toString()));
     }
 
     /** The pid in the first line of a pid file. */
