@@ -55,7 +55,7 @@ public record Timing(long heartbeatMillis, long leaseMillis, long fenceMillis, l
         return fenceMillis * NANOS;
     }
 
-    /** How long a voter keeps the promise that it gave with an acknowledgement: {@code (L + F) * (1 + drift)}. */
+    /** How long a voter keeps the promise that it gave with an acknowledgement: {@code (L + F) * (1 + 2 * drift)}. */
     public long promiseNanos() {
         return stretchedNanos(leaseNanos() + fenceNanos());
     }
