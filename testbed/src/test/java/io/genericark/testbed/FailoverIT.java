@@ -144,7 +144,8 @@ class FailoverIT {
         cluster.awaitAllJoined();
         for (var id : List.of(A, B)) {
             eventually().until(() -> {
-                var reported = cluster.node(A).snapshot().state().kits().onNodes().get(id);
+                var reported =
+                        cluster.node(A).snapshot().state().kits().onNodes().get(id);
                 return reported != null && reported.report().kits().keySet().containsAll(List.of(kits));
             });
         }

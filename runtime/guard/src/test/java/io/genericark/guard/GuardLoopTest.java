@@ -30,10 +30,12 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The loop with the test's own clocks; there are no processes to kill, but the commands are real. */
+@Tag("ci")
 class GuardLoopTest {
     private static final long SECOND = 1_000_000_000;
     private static final ByteBuffer SEALED = ByteBuffer.wrap(new byte[] {0, ' ', ',', '\n', -1});

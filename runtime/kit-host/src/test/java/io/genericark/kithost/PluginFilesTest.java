@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of kit jars as files, and the trial that each has to pass first. */
+@Tag("ci")
 class PluginFilesTest {
 
     private static final String KIT = """
@@ -182,7 +183,6 @@ class PluginFilesTest {
     }
 
     @Test
-    @Tag("ci")
     void aZipBringsItsOwnLibraries() throws Exception {
         var plugins = Files.createDirectories(directory.resolve("plugins"));
         KitJar.build(
