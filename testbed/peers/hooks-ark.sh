@@ -14,7 +14,7 @@ prepare() { "$ARK_ROOT/ark" version >&2; head -c 32 /dev/urandom | base64 > "$RU
   ark_on 1 resource depend echo vip
   ark_on 1 restore echo; }
 ark_on() { local n=$1; shift; in_node $n "$ARK_ROOT/ark" --socket /run/ark/admin.sock "$@"; }
-ready() { all_online $1 && { [ $M != 2 ] || ark_on $1 status | grep -Eq '^store .*: (rests|answers slowly)'; }; }
+ready() { all_online $1 && { [ $M != 2 ] || ark_on $1 status | grep -Eq '^store .*: (idle|answers slowly)'; }; }
 all_online() { ark_on $1 node list -o json 2>/dev/null | /usr/bin/python3 -c '
 import json, sys
 text = sys.stdin.read()

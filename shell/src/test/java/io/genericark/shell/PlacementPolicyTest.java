@@ -63,7 +63,7 @@ class PlacementPolicyTest {
         cluster.lose(FakeCluster.A);
 
         assertThat(ark("status").out())
-                .contains("no node takes it by itself", "Next: ark restore web --on node-b")
+                .contains("no node takes it automatically", "Next: ark restore web --on node-b")
                 .containsPattern("it is in site osaka 2, and\\s+node-a in tokyo");
         assertThat(ark("why", "web").out()).contains("to start it on node-b: ark restore web --on node-b");
         ok("restore", "web", "--on", "node-b");
@@ -75,7 +75,7 @@ class PlacementPolicyTest {
         createWeb("failover=notify");
         cluster.lose(FakeCluster.A);
         assertThat(ark("status").out())
-                .contains("no node takes it by itself (node-a: it is lost; node-b: failover=notify")
+                .contains("no node takes it automatically (node-a: it is lost; node-b: failover=notify")
                 .contains("Next: ark restore web --on node-b");
         assertThat(ark("why", "web").out()).contains("node-b: takes it only on request: failover=notify");
         ok("restore", "web");

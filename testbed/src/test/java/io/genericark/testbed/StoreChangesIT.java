@@ -31,13 +31,13 @@ class StoreChangesIT {
                 assertThat(a.ark("store", "add", root.resolve("nowhere").toString()))
                         .contains("there is no " + root.resolve("nowhere"));
                 assertThat(a.ark("store", "add", place.toString())).contains("the store " + place + " votes");
-                awaitAnswer(b, "status", "store " + place + ": rests, answered in");
+                awaitAnswer(b, "status", "store " + place + ": idle, answered in");
                 assertThat(b.ark("store", "renew")).contains("works, so it was not replaced");
 
                 empty(place);
                 awaitAnswer(b, "status", "ark store renew");
                 assertThat(b.ark("store", "renew")).contains("the store " + place + " votes");
-                awaitAnswer(a, "status", "store " + place + ": rests, answered in");
+                awaitAnswer(a, "status", "store " + place + ": idle, answered in");
                 awaitAnswer(a, "status", "quorum 3 of 3");
 
                 cluster.add(C);

@@ -126,7 +126,7 @@ abstract class TwoNodeFailures {
             eventually()
                     .untilAsserted(() -> assertThat(node.ark("status"))
                             .contains("quorum 3 of 3")
-                            .containsAnyOf(": rests, answered in", ": answers slowly", "has given its vote back"));
+                            .containsAnyOf(": idle, answered in", ": answers slowly", "has given its vote back"));
         }
     }
 

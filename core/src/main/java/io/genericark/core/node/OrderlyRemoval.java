@@ -21,7 +21,7 @@ final class OrderlyRemoval {
         } else if (step.asked.putIfAbsent(BEGUN, step.now) == null && !step.locals.isEmpty()) {
             step.note(
                     Severity.WARNING,
-                    "no majority of the voters answers: removing all resources in good order; what still runs in {} ms is"
+                    "no majority of the voters answers: removing all resources gracefully; what still runs in {} ms is"
                             + " released at once",
                     (step.lease.untilNanos() - step.now) / 1_000_000);
         }

@@ -7,7 +7,9 @@ import io.genericark.core.state.StoreVote;
 /** Applies the answers of the store, and pauses of this machine, to what the node knows about the vote. */
 final class StoreAnswers {
     private static final Diagnostic OLDER_COPY = Diagnostic.error(
-            "the store holds an older copy of its object", "somebody has put it back", "ark store renew");
+            "the store holds an older copy of its object",
+            "the object was restored from an earlier version",
+            "ark store renew");
 
     private StoreAnswers() {}
 

@@ -51,7 +51,7 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
         var took = contact.tookNanos() / 1_000_000;
         return contact.tookNanos() >= SLOW_NANOS
                 ? Message.of("answers slowly: {} ms", took)
-                : Message.of("rests, answered in {} ms, {} ago", took, time(now - contact.answeredNanos()));
+                : Message.of("idle, answered in {} ms, {} ago", took, time(now - contact.answeredNanos()));
     }
 
     private static StoreStatus unreachable(NodeView view, long now) {

@@ -10,7 +10,7 @@ import java.util.Map;
  * The shortest lease that would have carried the worst measured delay, with a reserve. Heartbeat and drift stay as they are. The fence budget
  * only grows: how long the releases of the services take is not known before they are needed.
  *
- * @param neededLeaseMillis the lease that would just have carried the worst delay
+ * @param neededLeaseMillis the minimum lease for the worst delay
  * @param limit what keeps the advised lease from being shorter
  */
 public record TimingAdvice(Timing advised, long neededLeaseMillis, Limit limit) {

@@ -96,7 +96,7 @@ public final class HistoryRecorder implements AutoCloseable {
                 take(applied.index(), HistoryMachine.apply(before(applied), applied));
             }
         } catch (RuntimeException e) {
-            LOG.error("the history lacks what the command at index {} led to", applied.index(), e);
+            LOG.error("the history entry for log index {} was not recorded", applied.index(), e);
             open = new OpenOperations(applied.index(), applied.atMillis(), List.of(), new TreeMap<>(), new TreeMap<>());
         }
     }

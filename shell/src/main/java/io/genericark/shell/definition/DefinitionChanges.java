@@ -118,7 +118,7 @@ final class DefinitionChanges {
                 changes.keep(
                         resource.tag(),
                         "has kit " + resource.kit() + " and id " + resource.id() + ", not kit " + next.kit()
-                                + " and id " + next.id() + ": it would be deleted and created anew");
+                                + " and id " + next.id() + ": it would be deleted and created again");
             }
         }
         return doomed;

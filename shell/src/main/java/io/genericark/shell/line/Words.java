@@ -58,9 +58,7 @@ public final class Words {
             var isName = word.startsWith("-") || word.equals(words.getFirst());
             var name = isName ? word.split("=", 2)[0] : "";
             if (name.indexOf(NO_BREAK_SPACE) >= 0) {
-                throw new IllegalArgumentException(
-                        "'" + word + "' has a no-break space, as text from a web page may have."
-                                + " Next: replace it by an ordinary space");
+                throw new IllegalArgumentException("'" + word + "' contains a non-breaking space. Next: retype it");
             }
             if (name.indexOf(ESCAPE) >= 0) {
                 throw new IllegalArgumentException("'"

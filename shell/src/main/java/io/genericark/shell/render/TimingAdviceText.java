@@ -54,7 +54,7 @@ public final class TimingAdviceText {
         var lines = new ArrayList<String>();
         lines.add("now:     " + words(advice.present()));
         lines.add("advised: " + words(advice.advised()));
-        lines.add("A lease of " + advice.neededLeaseMillis() + " ms would just have carried the longest delay. "
+        lines.add("A lease of " + advice.neededLeaseMillis() + " ms is the minimum for the longest delay. "
                 + reason(advice));
         if (advice.advised().fenceMillis() > advice.present().fenceMillis()) {
             lines.add("The fence budget is twice the time by which a guard woke late.");

@@ -43,7 +43,7 @@ public final class NodeChangeView {
     private static Message text(ClusterSnapshot snapshot, NodeChange change) {
         return switch (change.next(snapshot.state())) {
             case ADD -> Message.of("{} is being added and must run to receive the log", change.adding());
-            case JOIN -> Message.of("{} has the log and is about to join", change.adding());
+            case JOIN -> Message.of("{} has caught up and is joining", change.adding());
             case STOP ->
                 Message.of("{} is being removed: it moves its resources to other nodes and stops", change.removing());
             case REMOVE -> Message.of("{} is being removed: its vote is removed in a few seconds", change.removing());

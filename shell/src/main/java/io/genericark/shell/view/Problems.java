@@ -167,7 +167,7 @@ final class Problems {
         }
         if (hierarchy.failedOn().isEmpty()) {
             return Message.of(
-                    onRequest.isEmpty() ? "no node can take it ({})" : "no node takes it by itself ({})",
+                    onRequest.isEmpty() ? "no node can take it ({})" : "no node takes it automatically ({})",
                     obstacles(hierarchy));
         }
         return Message.of(

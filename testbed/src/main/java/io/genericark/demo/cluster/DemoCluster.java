@@ -31,7 +31,7 @@ public final class DemoCluster implements AutoCloseable {
     private static final Duration DEATH = Duration.ofSeconds(10);
     private static final int NEED_A_STORE = 2;
     private static final List<String> SCRIPTS = List.of("http-echo", "demo-disk", "http-service.js");
-    private static final Pattern VOTE_RESTS = Pattern.compile(": (rests|answers slowly)");
+    private static final Pattern VOTE_IDLE = Pattern.compile(": (idle|answers slowly)");
 
     private final Timeline timeline;
     private final List<NodeId> nodes;
@@ -283,7 +283,7 @@ public final class DemoCluster implements AutoCloseable {
                 Waiting.until(
                         "the vote of the store rests",
                         () -> admin.snapshot(node)
-                                .filter(reply -> VOTE_RESTS
+                                .filter(reply -> VOTE_IDLE
                                         .matcher(reply.node().store().text())
                                         .find())
                                 .isPresent());

@@ -213,7 +213,7 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
                 return Health.failed(words);
             }
             if (state.isRestarting() || isRestarted) {
-                return Health.failed(words + ": it ended by itself, and systemd restarts it");
+                return Health.failed(words + ": it exited unexpectedly, and systemd restarts it");
             }
             if (isDeserted) {
                 return Health.failed(words + ": its processes have ended");

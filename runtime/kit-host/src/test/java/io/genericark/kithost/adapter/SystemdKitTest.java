@@ -449,7 +449,7 @@ class SystemdKitTest extends RecoveryKitContract {
         assertThat(kit.quickCheck(resource("shaky")))
                 .isInstanceOfSatisfying(
                         Health.Failed.class,
-                        failed -> assertThat(failed.reason()).contains("it ended by itself"));
+                        failed -> assertThat(failed.reason()).contains("it exited unexpectedly"));
         kit.recover(resource("shaky"));
         assertThat(units.mainPid("shaky")).as("no second interruption").isEqualTo(restarted);
         assertThat(kit.quickCheck(resource("shaky"))).isEqualTo(Health.healthy());

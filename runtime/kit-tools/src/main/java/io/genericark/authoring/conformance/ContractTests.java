@@ -47,7 +47,7 @@ public final class ContractTests {
                     "secrets", "secret parameters never appear in process arguments or logs", Secrets::stayHidden),
             new ContractTest(
                     "hindered",
-                    "a working service stays in service, whatever the next restore would stumble over",
+                    "a working service stays in service, even if the next restore would fail",
                     Failure::hindered)); // last: the obstacle stays
 
     private ContractTests() {}

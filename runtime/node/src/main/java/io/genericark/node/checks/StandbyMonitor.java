@@ -165,7 +165,7 @@ final class StandbyMonitor {
         var owner = outside.state().placementOf(tag).owner();
         return new Diagnostic(
                 found.severity(),
-                tag + (found.severity() == Severity.ERROR ? " runs" : " may start by itself") + ", although "
+                tag + (found.severity() == Severity.ERROR ? " runs" : " may start automatically") + ", although "
                         + (owner == null ? "it is not in service on any node" : owner + " owns it"),
                 found.why().isEmpty() ? found.what() : found.what() + ", " + found.why(),
                 found.next().isEmpty() ? "" : "on " + self + ": " + found.next());

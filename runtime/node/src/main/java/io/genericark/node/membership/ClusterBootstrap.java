@@ -333,7 +333,7 @@ public final class ClusterBootstrap implements AutoCloseable {
             if (founding.isPresent()) {
                 return new AdminReply.Failed(
                         AdminReply.Failure.REFUSED,
-                        "a cluster with a store forms by itself as soon as both nodes have found the store. Next: ark"
+                        "a cluster with a store forms automatically as soon as both nodes have found the store. Next: ark"
                                 + " status");
             }
             LOG.warn("{} is forming a new cluster; the state of the old one is lost", by);

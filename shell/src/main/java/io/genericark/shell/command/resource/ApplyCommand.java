@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "apply",
-        description = "Carries out a plan of switchover --plan without asking, unless the plan has changed since.")
+        description = "Applies a saved switchover plan without prompting, unless the plan has changed since.")
 public final class ApplyCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "PLAN-ID", description = "as printed by ark switchover --plan")
     private String id = "";
