@@ -13,26 +13,14 @@ public record ChecksWiring(PreflightMonitor preflights, RehearsalScheduler rehea
     public static ChecksWiring open(NodeContext node, KitHosts kitHosts) {
         var self = node.self();
         var settings = node.settings();
-        var state = node.replicatedState();
-        var preflights = new PreflightMonitor(
-                self,
-                settings.preflightInterval(),
-                new NodePreflights(self, state, kitHosts, node.log()),
-                node.clocks()::bootNanos);
+        var port = new NodeCheckPort(node, kitHosts);
+        var preflights = new PreflightMonitor(self, settings.preflightInterval(), port, node.clocks()::bootNanos);
         node.every(settings.preflightInterval(), "preflights", preflights::tick);
-        var standbys = new StandbyMonitor(
-                self,
-                settings.standbyInterval(),
-                new NodeStandbys(self, state, kitHosts, node.problems()),
-                node.clocks()::bootNanos);
+        var standbys = new StandbyMonitor(self, settings.standbyInterval(), port, node.clocks()::bootNanos);
         node.every(settings.standbyInterval(), "standby checks", standbys::tick);
-        var data = new DataMonitor(self, new NodeData(state, kitHosts, node.log(), node.problems()));
+        var data = new DataMonitor(self, port);
         node.every(DataMonitor.INTERVAL, "data checks", data::tick);
-        var fencing = new FencingMonitor(
-                self,
-                settings.preflightInterval(),
-                new NodeFencing(state, kitHosts, node.log()),
-                node.clocks()::bootNanos);
+        var fencing = new FencingMonitor(self, settings.preflightInterval(), port, node.clocks()::bootNanos);
         node.every(settings.preflightInterval(), "fencing checks", fencing::tick);
         return new ChecksWiring(preflights, openRehearsals(node, kitHosts));
     }

@@ -12,7 +12,7 @@ import io.genericark.core.resource.DataState;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.core.state.ClusterState;
-import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.KitAnswers;
@@ -20,30 +20,13 @@ import io.genericark.node.execution.KitDiagnostics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** Has the kits of this node's services check the copies of their data, and reports changes to the cluster. For one thread; blocks. */
-public record DataMonitor(NodeId self, Outside outside) {
+public record DataMonitor(NodeId self, CheckPort outside) {
     static final Duration INTERVAL = Duration.ofSeconds(3);
-
-    /** What this needs of the node. */
-    interface Outside {
-        ClusterState state();
-
-        List<KitInfo> kits();
-
-        CompletableFuture<FromHost.Finished> check(Resource resource, Map<String, String> parameters);
-
-        /** Proposes the command, without a guarantee that it reaches the log. */
-        void propose(Command command);
-
-        /** All checks that fail at the moment. */
-        void report(List<Diagnostic> problems);
-    }
 
     /** Why the other copies may not be marked as outdated: without a check, they would stay so for good. */
     public static Optional<String> refusal(ClusterState state, List<KitInfo> kits, Command.OutdateData command) {
@@ -76,7 +59,7 @@ public record DataMonitor(NodeId self, Outside outside) {
                         .ifPresent(problems::add);
             }
         }
-        outside.report(problems);
+        outside.report("data", problems);
     }
 
     private boolean isServed(ClusterState state, Resource resource) {
@@ -94,7 +77,12 @@ public record DataMonitor(NodeId self, Outside outside) {
     private Optional<String> check(ClusterState before, Resource resource) throws InterruptedException {
         var placement = before.placementOf(resource.tag());
         var timeoutMillis = 2 * resource.policy().timeoutMillis(Action.QUICK_CHECK); // it may wait for a quickCheck
-        var finished = KitAnswers.await(outside.check(resource, placement.parametersOn(self, resource)), timeoutMillis);
+        var answer = outside.inspect(
+                KitAction.DATA_CHECK,
+                resource,
+                placement.parametersOn(self, resource),
+                resource.policy().checkTimeoutMillis());
+        var finished = KitAnswers.await(answer, timeoutMillis);
         if (finished.outcome() != Outcome.OK) {
             return finished.outcome() == Outcome.CANCELLED ? Optional.empty() : Optional.of(finished.reason());
         }

@@ -5,17 +5,14 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
-import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeRole;
-import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitDiagnostics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,24 +28,13 @@ final class FencingMonitor {
 
     private final NodeId self;
     private final Duration interval;
-    private final Outside outside;
+    private final CheckPort outside;
     private final LongSupplier nanoTime;
     private @Nullable Done done;
 
-    /** What this needs of the node. */
-    interface Outside {
-        ClusterState state();
-
-        /** Has the kit check whether this node could shut another one down. */
-        CompletableFuture<FromHost.Finished> check(FencingSettings settings, NodeId target);
-
-        /** Proposes the command, without a guarantee that it reaches the log. */
-        void propose(Command command);
-    }
-
     private record Done(FencingSettings settings, List<NodeId> targets, long dueNanos, List<Diagnostic> problems) {}
 
-    FencingMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+    FencingMonitor(NodeId self, Duration interval, CheckPort outside, LongSupplier nanoTime) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
@@ -91,7 +77,7 @@ final class FencingMonitor {
     }
 
     private List<Diagnostic> check(FencingSettings settings, NodeId target) throws InterruptedException {
-        var finished = KitAnswers.await(outside.check(settings, target), CHECK_TIMEOUT.toMillis());
+        var finished = KitAnswers.await(outside.checkFencing(settings, target), CHECK_TIMEOUT.toMillis());
         return finished.outcome() == Outcome.OK
                 ? finished.findings().stream()
                         .filter(f -> f.severity() != Preflight.Severity.OK)

@@ -10,8 +10,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
-import io.genericark.core.state.ClusterState;
-import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.KitAnswers;
@@ -22,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -41,28 +39,14 @@ public final class PreflightMonitor {
 
     private final NodeId self;
     private final Duration interval;
-    private final Outside outside;
+    private final CheckPort outside;
     private final LongSupplier nanoTime;
     private final Map<Tag, Done> done = new HashMap<>();
-
-    /** What this needs of the node. */
-    interface Outside {
-        ClusterState state();
-
-        /** The kits that this node has now. */
-        List<KitInfo> kits();
-
-        /** Runs the preflight of the resource's kit on this node. */
-        CompletableFuture<FromHost.Finished> preflight(Resource resource);
-
-        /** Proposes the command, without a guarantee that it reaches the log. */
-        void propose(Command command);
-    }
 
     /** The last preflight of a resource: when the next one is due, and what was found. */
     private record Done(Resource of, long dueNanos, List<Diagnostic> problems, boolean known) {}
 
-    PreflightMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+    PreflightMonitor(NodeId self, Duration interval, CheckPort outside, LongSupplier nanoTime) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
@@ -134,8 +118,10 @@ public final class PreflightMonitor {
     }
 
     private Examination examine(Resource resource) throws InterruptedException {
-        var finished =
-                KitAnswers.await(outside.preflight(resource), resource.policy().timeoutMillis(Action.QUICK_CHECK));
+        var timeoutMillis = resource.policy().timeoutMillis(Action.QUICK_CHECK);
+        var finished = KitAnswers.await(
+                outside.inspect(KitAction.PREFLIGHT, resource, resource.parametersOn(self), timeoutMillis),
+                timeoutMillis);
         var examination = new Examination(
                 resource.tag(), resource.kit(), finished.outcome().name(), finished.reason(), finished.findings());
         remember(resource, examination);

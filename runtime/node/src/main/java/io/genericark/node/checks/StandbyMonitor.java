@@ -11,15 +11,13 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeMode;
-import io.genericark.kitclient.protocol.FromHost;
-import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.KitDiagnostics;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,31 +38,17 @@ final class StandbyMonitor {
 
     private final NodeId self;
     private final Duration interval;
-    private final Outside outside;
+    private final CheckPort outside;
     private final LongSupplier nanoTime;
     private final Map<Tag, Placed> placed = new HashMap<>();
     private final Map<Tag, Checked> checked = new HashMap<>();
-
-    /** What this needs of the node. */
-    interface Outside {
-        ClusterState state();
-
-        /** The kits that this node has now, except those that are made on demand. */
-        List<KitInfo> kits();
-
-        /** Has the kit of the resource check this node. */
-        CompletableFuture<FromHost.Finished> check(Resource resource);
-
-        /** Replaces what the cluster knows. */
-        void report(List<Diagnostic> problems);
-    }
 
     /** Where a hierarchy is, and since when this node has seen it there. */
     private record Placed(Placement at, long sinceNanos) {}
 
     private record Checked(long dueNanos, List<Diagnostic> problems) {}
 
-    StandbyMonitor(NodeId self, Duration interval, Outside outside, LongSupplier nanoTime) {
+    StandbyMonitor(NodeId self, Duration interval, CheckPort outside, LongSupplier nanoTime) {
         this.self = self;
         this.interval = interval;
         this.outside = outside;
@@ -143,8 +127,10 @@ final class StandbyMonitor {
         var problems =
                 checked.getOrDefault(resource.tag(), new Checked(0, List.of())).problems();
         try {
-            var finished = outside.check(resource)
-                    .get(resource.policy().checkTimeoutMillis() + PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            var timeoutMillis = resource.policy().checkTimeoutMillis();
+            var finished = outside.inspect(
+                            KitAction.STANDBY_CHECK, resource, resource.parametersOn(self), timeoutMillis)
+                    .get(timeoutMillis + PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             if (finished.outcome() == Outcome.OK) {
                 problems = KitDiagnostics.problems(finished.findings())
                         .map(found -> problem(resource.tag(), found))
@@ -178,9 +164,11 @@ final class StandbyMonitor {
             var resource = state.resources().get(tag);
             return resource == null || !isStandby(state, resource);
         });
-        outside.report(checked.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .flatMap(each -> each.getValue().problems().stream())
-                .toList());
+        outside.report(
+                "standby",
+                checked.entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey())
+                        .flatMap(each -> each.getValue().problems().stream())
+                        .toList());
     }
 }

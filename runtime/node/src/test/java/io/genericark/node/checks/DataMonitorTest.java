@@ -18,6 +18,7 @@ import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class DataMonitorTest implements DataMonitor.Outside {
+class DataMonitorTest implements StrictCheckPort {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final Tag DISK = new Tag("disk");
@@ -110,7 +111,9 @@ class DataMonitorTest implements DataMonitor.Outside {
     }
 
     @Override
-    public CompletableFuture<FromHost.Finished> check(Resource resource, Map<String, String> parameters) {
+    public CompletableFuture<FromHost.Finished> inspect(
+            KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis) {
+        assertThat(action).isEqualTo(KitAction.DATA_CHECK);
         duringTheCheck.run();
         var copies = Stream.of("a", "b", "witness")
                 .map(node -> new DataCheck.Copy(node, DataCheck.State.CURRENT, "", ""))
@@ -126,7 +129,8 @@ class DataMonitorTest implements DataMonitor.Outside {
     }
 
     @Override
-    public void report(List<Diagnostic> problems) {
+    public void report(String source, List<Diagnostic> problems) {
+        assertThat(source).isEqualTo("data");
         reported = problems;
     }
 }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class FencingMonitorTest implements FencingMonitor.Outside {
+class FencingMonitorTest implements StrictCheckPort {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
 
@@ -43,7 +43,7 @@ class FencingMonitorTest implements FencingMonitor.Outside {
     }
 
     @Override
-    public CompletableFuture<FromHost.Finished> check(FencingSettings settings, NodeId target) {
+    public CompletableFuture<FromHost.Finished> checkFencing(FencingSettings settings, NodeId target) {
         checked.add(target);
         return CompletableFuture.completedFuture(new FromHost.Finished(
                 1, outcome, "throttled", "", 1, Optional.empty(), List.of(), findings, List.of(), "", List.of()));

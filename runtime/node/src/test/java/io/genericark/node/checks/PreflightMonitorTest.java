@@ -18,6 +18,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Node {@code b} with kits that report what a test sets up. Time moves only when a test moves it. */
-class PreflightMonitorTest implements PreflightMonitor.Outside {
+class PreflightMonitorTest implements StrictCheckPort {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final Tag VIP = new Tag("vip");
@@ -212,7 +213,9 @@ class PreflightMonitorTest implements PreflightMonitor.Outside {
     }
 
     @Override
-    public CompletableFuture<FromHost.Finished> preflight(Resource resource) {
+    public CompletableFuture<FromHost.Finished> inspect(
+            KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis) {
+        assertThat(action).isEqualTo(KitAction.PREFLIGHT);
         examined.add(resource.tag());
         return CompletableFuture.completedFuture(new FromHost.Finished(
                 1, outcome, "reason", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));

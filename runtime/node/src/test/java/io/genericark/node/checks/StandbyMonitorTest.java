@@ -19,6 +19,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Node {@code b}, on which kits report what a test sets up. Time moves only when a test moves it. */
-class StandbyMonitorTest implements StandbyMonitor.Outside {
+class StandbyMonitorTest implements StrictCheckPort {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final Tag APP = new Tag("app");
@@ -197,7 +198,9 @@ class StandbyMonitorTest implements StandbyMonitor.Outside {
     }
 
     @Override
-    public CompletableFuture<FromHost.Finished> check(Resource resource) {
+    public CompletableFuture<FromHost.Finished> inspect(
+            KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis) {
+        assertThat(action).isEqualTo(KitAction.STANDBY_CHECK);
         checked.add(resource.tag());
         meanwhile.run();
         return CompletableFuture.completedFuture(new FromHost.Finished(
@@ -205,7 +208,8 @@ class StandbyMonitorTest implements StandbyMonitor.Outside {
     }
 
     @Override
-    public void report(List<Diagnostic> problems) {
+    public void report(String source, List<Diagnostic> problems) {
+        assertThat(source).isEqualTo("standby");
         reported = problems;
     }
 }
