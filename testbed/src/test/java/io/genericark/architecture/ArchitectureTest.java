@@ -113,7 +113,7 @@ class ArchitectureTest {
                 "store.aws | core http      | it calls AWS, whatever for",
                 "store.s3  | core store http | it keeps bytes in S3, whatever they mean",
                 "store.directory | core store | it keeps bytes in files, whatever they mean",
-                "history   | core codec     | it keeps what the core has derived",
+                "history   | core codec durable | it keeps what the core has derived",
                 "timing    | core durable   | it measures and advises, and changes nothing",
                 "codec     | core           | it writes the core's values and nothing else",
                 "guard     | process release | it must hold when all else is broken: it knows processes and deadlines",

@@ -27,7 +27,7 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
 
     public record Now() implements Answer {}
 
-    /** Other voters have to come back first. */
+    /** Not yet: for example, other voters have to come back first. */
     public record Later(String why, String next) implements Answer {}
 
     /** Not even when all others run. */

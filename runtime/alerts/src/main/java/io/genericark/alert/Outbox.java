@@ -1,5 +1,6 @@
 package io.genericark.alert;
 
+import io.genericark.durable.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -53,7 +54,7 @@ public final class Outbox {
     }
 
     public void write(List<Destination> destinations) throws IOException {
-        replace(destinations(), AlertsFile.text(destinations));
+        AtomicFile.replace(destinations(), AlertsFile.text(destinations));
     }
 
     /** In the order in which they came. */
@@ -77,7 +78,7 @@ public final class Outbox {
     }
 
     public void put(OutboxEntry entry, Alert alert) throws IOException {
-        replace(file(entry, Box.WAITING), AlertJson.document(alert));
+        AtomicFile.replace(file(entry, Box.WAITING), AlertJson.document(alert));
     }
 
     public void withdraw(OutboxEntry entry) throws IOException {
@@ -114,7 +115,7 @@ public final class Outbox {
     }
 
     public void save(String destination, Attempts attempts) throws IOException {
-        replace(attemptsFile(destination), AlertJson.MAPPER.writeValueAsString(attempts));
+        AtomicFile.replace(attemptsFile(destination), AlertJson.MAPPER.writeValueAsString(attempts));
     }
 
     private Path attemptsFile(String destination) {
@@ -123,13 +124,5 @@ public final class Outbox {
 
     private Path file(OutboxEntry entry, Box box) {
         return directory.resolve(box.directory()).resolve(entry.fileName());
-    }
-
-    /** A reader sees the old text or the new one. */
-    static void replace(Path file, String text) throws IOException {
-        Files.createDirectories(file.resolveSibling(""));
-        var next = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.writeString(next, text);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

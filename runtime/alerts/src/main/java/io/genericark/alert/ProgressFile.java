@@ -1,5 +1,6 @@
 package io.genericark.alert;
 
+import io.genericark.durable.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -30,7 +31,7 @@ public final class ProgressFile {
     public void write(UUID log, SortedMap<String, DeliveryProgress> delivered) throws IOException {
         var text = new SharedProgress(log.toString(), delivered).text(Integer.MAX_VALUE);
         if (!text.equals(written)) {
-            Outbox.replace(file, text);
+            AtomicFile.replace(file, text);
             written = text;
         }
     }

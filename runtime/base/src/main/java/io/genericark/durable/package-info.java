@@ -4,6 +4,7 @@
  * <ul>
  *   <li>{@link io.genericark.durable.StateDirectory}: the directory, held by one node at a time. Read this first.
  *   <li>{@link io.genericark.durable.DurableFile}: one record in one file, replaced as a whole, checked when read.
+ *   <li>{@link io.genericark.durable.AtomicFile}: replaces a text file for its readers, without forcing it to the disk.
  *   <li>{@link io.genericark.durable.ReadResult}: what a read finds, present or absent. A damaged file is neither: it is a
  *       {@link io.genericark.durable.DamagedRecordException}, and nothing here ever resets one.
  *   <li>{@link io.genericark.durable.NodeIdentity} and {@link io.genericark.durable.IdentityFile}: the record of the

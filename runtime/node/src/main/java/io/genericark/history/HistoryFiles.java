@@ -3,13 +3,13 @@ package io.genericark.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.genericark.core.history.Operation;
+import io.genericark.durable.AtomicFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,10 +74,7 @@ public final class HistoryFiles implements HistoryStore {
 
     @Override
     public void save(Checkpoint checkpoint) throws IOException {
-        Files.createDirectories(directory);
-        var next = directory.resolve("open.json.tmp");
-        Files.writeString(next, HistoryJson.checkpoint(checkpoint));
-        Files.move(next, openOperations(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFile.replace(openOperations(), HistoryJson.checkpoint(checkpoint));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.genericark.shell.command.node;
 
 import io.genericark.admin.DisruptionBudget;
+import io.genericark.admin.DisruptionBudget.Later;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.SetMode;
@@ -36,9 +37,6 @@ final class MaintenanceTurn {
     private final long began;
     /** Whether another node was first, after both had found that it is their turn. */
     private boolean overtaken;
-
-    /** What it waits for, and what an administrator can do about that. */
-    private record Obstacle(String why, String next) {}
 
     MaintenanceTurn(Ark ark, NodeId node, Duration longest) {
         this.ark = ark;
@@ -95,37 +93,37 @@ final class MaintenanceTurn {
         return submitter.applied(new SetMode(node, NodeMode.ONLINE));
     }
 
-    private Optional<Obstacle> missing(ClusterSnapshot snapshot) {
+    private Optional<Later> missing(ClusterSnapshot snapshot) {
         if (!snapshot.hasQuorum()) {
             return withoutQuorum(snapshot);
         }
         return switch (new DisruptionBudget(snapshot.state(), snapshot.report()).of(node)) {
             case DisruptionBudget.Now _ -> Optional.empty();
-            case DisruptionBudget.Later(String why, String next) -> Optional.of(new Obstacle(why, next));
+            case Later later -> Optional.of(later);
             case DisruptionBudget.Never(String why, String next) ->
                 throw new CommandFailure(Exit.REFUSED, Message.of("{}. Nothing was done. Next: {}", why, next));
         };
     }
 
-    private Optional<Obstacle> away(ClusterSnapshot snapshot) {
+    private Optional<Later> away(ClusterSnapshot snapshot) {
         var known = Lookup.node(snapshot, node);
         if (!snapshot.hasQuorum()) {
             return withoutQuorum(snapshot);
         }
         if (known.presence() != MembershipState.JOINED || !known.suspectedBy().isEmpty()) {
-            return Optional.of(new Obstacle(node + " is not back yet", "ark node show " + node));
+            return Optional.of(new Later(node + " is not back yet", "ark node show " + node));
         }
         return UnprotectedServices.on(snapshot.state(), node).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Obstacle(node + " has not taken its services over yet", "ark status"));
+                : Optional.of(new Later(node + " has not taken its services over yet", "ark status"));
     }
 
-    private static Optional<Obstacle> withoutQuorum(ClusterSnapshot snapshot) {
-        return Optional.of(new Obstacle(QuorumView.of(snapshot).warning().text(), "ark quorum status"));
+    private static Optional<Later> withoutQuorum(ClusterSnapshot snapshot) {
+        return Optional.of(new Later(QuorumView.of(snapshot).warning().text(), "ark quorum status"));
     }
 
     /** Returns the first snapshot without an obstacle. */
-    private ClusterSnapshot await(Function<ClusterSnapshot, Optional<Obstacle>> obstacle) throws InterruptedException {
+    private ClusterSnapshot await(Function<ClusterSnapshot, Optional<Later>> obstacle) throws InterruptedException {
         var line = new ProgressLine(ark.console());
         while (true) {
             var snapshot = ark.node().snapshot();
