@@ -44,8 +44,8 @@ record Boundary(Region region, String account) {
         if (!region.ownership().isVisible(id, account)) {
             throw IdForms.missing(id.value());
         }
-        boolean looks = READS.stream().anyMatch(action::startsWith);
-        if (!looks && !mayUse(action, id) && !region.ownership().of(id).equals(account)) {
+        boolean isRead = READS.stream().anyMatch(action::startsWith);
+        if (!isRead && !mayUse(action, id) && !region.ownership().of(id).equals(account)) {
             throw unauthorized();
         }
     }

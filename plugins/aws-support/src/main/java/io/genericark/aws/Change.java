@@ -35,7 +35,7 @@ public interface Change {
          * Without it the resource is in service on this node, but not reachable from everywhere. A restore makes it, after what is
          * needed; if that fails, the restore succeeds with a warning. A check that finds it missing returns DRIFTED.
          */
-        OWED,
+        DEFERRABLE,
         /** A restore makes it too, but the resource is in service without it: a check only warns. */
         WISHED
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * succeeded but does not show, the target is read a few more times, because EC2's reads lag behind its writes. It is not written
  * again: then another writer is changing it, too. A refused change is skipped, and the rest continues.
  *
- * <p>A pending change never fails or delays the action: an OWED one, and every change while the resource is in service already. It is
+ * <p>A pending change never fails or delays the action: a DEFERRABLE one, and every change while the resource is in service already. It is
  * retried only when nothing else is missing: for as long as it is only throttled, otherwise for the time of one longest call. What is
  * still missing then becomes a warning.
  *
@@ -350,7 +350,7 @@ final class Convergence<S, T extends Change> {
     }
 
     private static boolean isPending(Change change) {
-        return change.necessity() == Necessity.OWED;
+        return change.necessity() == Necessity.DEFERRABLE;
     }
 
     private static String targetOf(Change change) {

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of writes. The changes of one target are made in order, different targets concurrently, and a target after those on
+ * One pass of writes. The changes of one target are made in order, different targets concurrently, and a target after those on
  * which it depends. If one of these was not written, the target is skipped. Used once.
  */
 final class ConvergencePass<T extends Change> {
@@ -37,7 +37,7 @@ final class ConvergencePass<T extends Change> {
     private final Map<String, CompletableFuture<Optional<KitException>>> ends = new LinkedHashMap<>();
     private final Set<String> begun = ConcurrentHashMap.newKeySet();
 
-    /** Why a target outside this round is not in its desired state; empty if it is. */
+    /** Why a target outside this pass is not in its desired state; empty if it is. */
     interface Outside {
         Optional<KitException> failure(String target);
     }
@@ -69,7 +69,7 @@ final class ConvergencePass<T extends Change> {
 
     /**
      * Makes the changes; blocks until all have finished, or for this time at most. After a needed change fails, pending changes that
-     * have not started are postponed, so that the next round starts soon.
+     * have not started are postponed, so that the next pass starts soon.
      *
      * @return for each target why it was not written, or empty if it was; without postponed targets
      * @throws KitException TRANSIENT when the action was cancelled
@@ -141,7 +141,7 @@ final class ConvergencePass<T extends Change> {
 
     private boolean isPending(String target) {
         return changes.getOrDefault(target, List.of()).stream()
-                .allMatch(change -> change.necessity() == Change.Necessity.OWED);
+                .allMatch(change -> change.necessity() == Change.Necessity.DEFERRABLE);
     }
 
     private Optional<KitException> outcome(String target, Future<@Nullable Void> end) {

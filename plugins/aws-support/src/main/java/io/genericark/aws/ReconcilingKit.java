@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *   <li>{@code quickCheck}: glance and plan. FAILED only if the kit says that the resource is {@linkplain ServiceState out of
  *       service}. In service, a missing change means DRIFTED, and an obstacle is a warning. A failed read is UNKNOWN.
  *   <li>dry run: observe and plan.
- *   <li>warm-up: rehearse.
+ *   <li>warm-up: {@code warmUp}.
  * </ul>
  *
  * <p>{@code observe} and {@code apply} run on virtual threads, so that a cancelled action does not wait for a blocked
@@ -204,7 +204,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         String warnings = Stream.of(why(plan, Necessity.WISHED), texts(plan.obstacles()), plan.remarks().stream())
                 .flatMap(reasons -> reasons)
                 .collect(Collectors.joining("; "));
-        String missing = Stream.concat(why(plan, Necessity.NEEDED), why(plan, Necessity.OWED))
+        String missing = Stream.concat(why(plan, Necessity.NEEDED), why(plan, Necessity.DEFERRABLE))
                 .collect(Collectors.joining("; "));
         if (!missing.isEmpty()) {
             return Health.drifted(warnings.isEmpty() ? missing : missing + "; " + warnings);

@@ -105,7 +105,7 @@ final class TargetProgress {
 
     /** Describes what is done and what is missing, with the reasons that keep the resource out of service. */
     KitException missing(List<? extends Change> open) {
-        List<KitException> reasons = reasons(open, change -> change.necessity() != Necessity.OWED);
+        List<KitException> reasons = reasons(open, change -> change.necessity() != Necessity.DEFERRABLE);
         KitException worst = reasons.stream()
                 .min(Comparator.comparingInt(reason -> GRAVEST_FIRST.indexOf(reason.kind())))
                 .orElseThrow();

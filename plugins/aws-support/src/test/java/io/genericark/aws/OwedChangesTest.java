@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Pending changes (OWED), and changes that depend on others. */
+/** Pending changes (DEFERRABLE), and changes that depend on others. */
 class OwedChangesTest {
 
     private static final Duration ONE_CALL = Duration.ofMillis(500);

@@ -32,7 +32,7 @@ final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
         public Necessity necessity() {
             return switch (from) {
                 case "nearly" -> Necessity.WISHED;
-                case "far" -> Necessity.OWED;
+                case "far" -> Necessity.DEFERRABLE;
                 default -> Necessity.NEEDED;
             };
         }

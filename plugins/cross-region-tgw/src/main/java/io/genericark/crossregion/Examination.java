@@ -74,7 +74,7 @@ final class Examination {
     private static Severity whenRefused(VipChange write, Eni own) {
         boolean mayWait = write instanceof SourceDestCheckOff
                 ? own.sourceDestCheck() == Eni.SourceDestCheck.OFF
-                : write.necessity() == Necessity.OWED;
+                : write.necessity() == Necessity.DEFERRABLE;
         return mayWait ? Severity.WARNING : Severity.ERROR;
     }
 

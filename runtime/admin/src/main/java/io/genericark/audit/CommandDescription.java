@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What an administrator asks for with a command, in words. Names parameters, and never their values. */
+/** Describes an administrator's command for the audit log. Names parameters, and never their values. */
 public final class CommandDescription {
     private CommandDescription() {}
 

@@ -26,14 +26,14 @@ public final class DelayHistory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DelayHistory.class);
     private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
-    private static final int ROUNDS_BETWEEN_SAVES = 120;
+    private static final int TICKS_BETWEEN_SAVES = 120;
     private static final int HOUR_BYTES = 8 * Long.BYTES;
 
     private final DurableFile file;
     private final DelayMeter meter;
     private final LongSupplier wallMillis;
     private final SortedMap<Long, Delays> hours = new TreeMap<>();
-    private int rounds;
+    private int ticks;
 
     public DelayHistory(StateDirectory directory, DelayMeter meter, LongSupplier wallMillis) {
         this.file = directory.file("delays", 1);
@@ -51,7 +51,7 @@ public final class DelayHistory implements AutoCloseable {
     /** Takes what the meter has measured, and saves it now and then. */
     public synchronized void tick() {
         collect();
-        if (++rounds % ROUNDS_BETWEEN_SAVES == 0) {
+        if (++ticks % TICKS_BETWEEN_SAVES == 0) {
             save();
         }
     }

@@ -126,9 +126,9 @@ final class DeliveryRun {
         outbox.save(destination.name(), after);
     }
 
-    private SortedMap<OutboxEntry, Alert> read(List<OutboxEntry> letters) throws IOException {
+    private SortedMap<OutboxEntry, Alert> read(List<OutboxEntry> entries) throws IOException {
         var alerts = new TreeMap<OutboxEntry, Alert>(OutboxEntry.ORDER);
-        for (var entry : letters) {
+        for (var entry : entries) {
             var alert = outbox.read(entry, Box.WAITING);
             if (alert.isPresent()) {
                 alerts.put(entry, alert.get());

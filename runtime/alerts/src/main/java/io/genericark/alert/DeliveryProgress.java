@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a destination has got, or need not get any more. An immutable value.
+ * The alerts that a destination has received or no longer needs. An immutable value.
  *
  * @param upTo every notice up to this log index
  * @param beyond further ones: an earlier notice is not due yet, or did not arrive yet

@@ -28,7 +28,7 @@ public final class Outbox {
 
     private final Path directory;
 
-    /** Where a letter is. */
+    /** Where an entry is. */
     public enum Box {
         WAITING,
         SENT,
@@ -85,7 +85,7 @@ public final class Outbox {
         Files.deleteIfExists(file(entry, Box.WAITING));
     }
 
-    /** A letter was sent, or given up. */
+    /** An entry was sent, or given up. */
     public void done(OutboxEntry entry, Box box) throws IOException {
         Files.createDirectories(directory.resolve(box.directory()));
         try {
@@ -99,7 +99,7 @@ public final class Outbox {
         }
     }
 
-    /** Deletes the oldest of these letters, of which the node has taken note. */
+    /** Deletes the oldest of these entries, of which the node has taken note. */
     public void trim(List<OutboxEntry> noted, Box box) throws IOException {
         for (var old : noted.subList(0, Math.max(0, noted.size() - KEPT))) {
             Files.deleteIfExists(file(old, box));

@@ -122,7 +122,7 @@ public final class Guard implements AutoCloseable {
     }
 
     /**
-     * Releases everything at once; {@link GuardListener#onLetGoDone} with this number follows.
+     * Releases everything at once; {@link GuardListener#onReleaseDone} with this number follows.
      *
      * @param number counts up from 1; may be repeated, which has an effect only if something was left
      */

@@ -3,7 +3,7 @@ package io.genericark.guard;
 import io.genericark.process.ProcessMarker;
 import java.util.Optional;
 
-/** What the guard would release now, and how. */
+/** The resources that the guard would release now, with their release steps. */
 record HeldResources(Optional<ProcessMarker> mark, LossAction action, long fenceMillis) {
     private static final long FENCE_BEFORE_IT_IS_TOLD_MILLIS = 500;
 

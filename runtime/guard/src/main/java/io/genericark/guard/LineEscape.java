@@ -4,7 +4,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Any text as one word of a line: without blanks and line ends. */
+/** Escapes text so that it contains no blanks or line ends, and fits into one field of a line. */
 final class LineEscape {
     private LineEscape() {}
 

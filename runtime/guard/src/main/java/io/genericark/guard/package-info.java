@@ -19,7 +19,7 @@
  * </ul>
  *
  * <p>The guard waits for nothing but its timer: answers and its log are written by threads of their own, so that a stopped node or a
- * hanging disk cannot block it. It rehearses one release at its start, so that the code is already in memory. It ignores SIGTERM, SIGINT
+ * hanging disk cannot block it. It runs one warm-up release at its start, so that the code is already in memory. It ignores SIGTERM, SIGINT
  * and SIGHUP: a node that stops cleanly sends {@code quit}, and when the node ends in any other way, the pipe closes. A node that stops in
  * maintenance sends {@code leave-running} first: then the guard ends without a release.
  *

@@ -39,7 +39,7 @@ final class ProcessKiller {
      */
     record Killed(int ended, List<FailedRelease> left, long atNanos) {}
 
-    private final Semaphore looks = new Semaphore(HANGING_AT_MOST);
+    private final Semaphore threads = new Semaphore(HANGING_AT_MOST);
 
     /**
      * Starts to kill everything that carries all of these marks, within this time. Without marks there is nothing to
@@ -51,7 +51,7 @@ final class ProcessKiller {
             left.complete(new Killed(0, List.of(), Boottime.nanos()));
             return left;
         }
-        if (!looks.tryAcquire()) {
+        if (!threads.tryAcquire()) {
             left.complete(new Killed(0, UNKNOWN, Boottime.nanos()));
             return left;
         }
@@ -67,7 +67,7 @@ final class ProcessKiller {
                 left.complete(new Killed(
                         0, List.of(new FailedRelease(FailedRelease.OF_THE_NODE, e.toString())), Boottime.nanos()));
             } finally {
-                looks.release();
+                threads.release();
             }
         });
         return left;

@@ -209,7 +209,7 @@ public final class RatisConsensus implements AutoCloseable {
 
     /**
      * From now on, connections to these peers use these addresses, the first one that answers. When the first address of a peer is another
-     * one than before, its connections are opened anew: those that lead over a dead network would wait for minutes.
+     * one than before, its connections are opened again: those that lead over a dead network would wait for minutes.
      */
     public void addresses(Map<PeerId, List<InetSocketAddress>> peers) {
         peers.forEach((peer, addresses) -> {

@@ -56,7 +56,7 @@ final class SilentPeers implements AutoCloseable {
         unansweredVotes.remove(peer);
     }
 
-    /** The pause follows each round, so a new connection has the whole limit to carry an answer. */
+    /** The pause follows each pass, so a new connection has the whole limit to carry an answer. */
     private void watch() {
         try {
             while (true) {

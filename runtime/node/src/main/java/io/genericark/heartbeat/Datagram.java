@@ -47,7 +47,7 @@ public sealed interface Datagram {
         NO_PROMISE
     }
 
-    /** Which log the sender of a greeting has. */
+    /** Which log the sender of a hello has. */
     enum Standing {
         /** None: its state directory is empty. */
         EMPTY,
@@ -57,7 +57,7 @@ public sealed interface Datagram {
         WITH_LEADER
     }
 
-    /** Whether the receiver of a greeting may join the sender's log. */
+    /** Whether the receiver of a hello may join the sender's log. */
     enum Welcome {
         NONE,
         /** As one of its first voters. */
@@ -72,7 +72,7 @@ public sealed interface Datagram {
      * "This is my state directory": sent before and after there is a cluster, so that an empty disk is not mistaken for a new cluster, or a
      * voter that lost its votes for a healthy one.
      *
-     * @param number grows with each greeting of an incarnation
+     * @param number grows with each hello of an incarnation
      * @param nonce of the sender's state directory
      * @param formation whose log it holds; {@link #NONE} when it is empty
      * @param welcomed the nonce for which {@code welcome} is valid; {@link #NONE} without one
@@ -95,7 +95,7 @@ public sealed interface Datagram {
             implements Datagram {
         public static final UUID NONE = new UUID(0, 0);
 
-        /** A greeting without news. */
+        /** A hello without news. */
         public Hello(
                 String from,
                 long incarnation,
@@ -135,7 +135,7 @@ public sealed interface Datagram {
      * A version of ark.
      *
      * @param formatLevel the newest format of the log that it reads; 0 in versions that do not report it
-     * @param version for people; empty when it is not sent: earlier versions refuse a greeting that contains it
+     * @param version for people; empty when it is not sent: earlier versions refuse a hello that contains it
      */
     record Build(int formatLevel, String version) {
         public static final Build UNREPORTED = new Build(0, "");

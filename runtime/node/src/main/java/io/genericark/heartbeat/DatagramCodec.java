@@ -30,19 +30,19 @@ import org.jspecify.annotations.Nullable;
 final class DatagramCodec {
     static final int MAX_NAME_BYTES = 63;
 
-    /** With it, the longest greeting still fits into one packet. */
+    /** With it, the longest hello still fits into one packet. */
     static final int MAX_NEWS_BYTES = 900;
 
     private static final int HEARTBEAT_BYTES = 4 * Long.BYTES + 1;
     private static final int ACK_BYTES = 4 * Long.BYTES;
     private static final int NACK_BYTES = 2 * Long.BYTES + 1;
     private static final int LAST_WILL_BYTES = Long.BYTES;
-    private static final int GREETING_BYTES = 3 * Long.BYTES + 3 * 2 * Long.BYTES + 2;
+    private static final int HELLO_BYTES = 3 * Long.BYTES + 3 * 2 * Long.BYTES + 2;
     private static final int HEAD_BYTES = 22;
     private static final int MAC_BYTES = 32;
     private static final int MIN_BYTES = HEAD_BYTES + 2 * (1 + 1) + LAST_WILL_BYTES + MAC_BYTES;
     static final int MAX_BYTES =
-            HEAD_BYTES + 3 * (1 + MAX_NAME_BYTES) + GREETING_BYTES + Short.BYTES + MAX_NEWS_BYTES + MAC_BYTES;
+            HEAD_BYTES + 3 * (1 + MAX_NAME_BYTES) + HELLO_BYTES + Short.BYTES + MAX_NEWS_BYTES + MAC_BYTES;
 
     private static final int MAGIC = 0x41524b48; // "ARKH"
     private static final byte VERSION = 2;
@@ -51,7 +51,7 @@ final class DatagramCodec {
     private static final byte HEARTBEAT = 1;
     private static final byte ACK = 2;
     private static final byte NACK = 3;
-    private static final byte GREETING = 4;
+    private static final byte HELLO = 4;
     private static final byte LAST_WILL = 5;
     private static final byte HEARS = 1;
     private static final byte HEARS_NOT = 0;
@@ -167,7 +167,7 @@ final class DatagramCodec {
         if (type == LAST_WILL && body.remaining() == LAST_WILL_BYTES) {
             return new Accepted(new LastWill(from, body.getLong()));
         }
-        if (type == GREETING && body.remaining() >= GREETING_BYTES) {
+        if (type == HELLO && body.remaining() >= HELLO_BYTES) {
             return HelloFields.read(from, body);
         }
         return new Dropped(DropCause.MALFORMED);
@@ -225,7 +225,7 @@ final class DatagramCodec {
             case Heartbeat heartbeat -> HEARTBEAT;
             case Ack ack -> ACK;
             case Nack nack -> NACK;
-            case Hello hello -> GREETING;
+            case Hello hello -> HELLO;
             case LastWill will -> LAST_WILL;
         };
     }

@@ -107,7 +107,7 @@ public final class HeartbeatPaths implements AutoCloseable {
         return sealed;
     }
 
-    /** What nodes tell each other with their greetings. */
+    /** What nodes tell each other with their hellos. */
     public PeerNews news() {
         return news;
     }

@@ -36,7 +36,7 @@ final class OnePath implements AutoCloseable {
     private final Receiver receiver;
     private final Map<String, PeerMeter> meters = new ConcurrentHashMap<>();
     private volatile Map<String, InetSocketAddress> peers;
-    /** Nodes that are not among the peers, at the address of their last greeting. */
+    /** Nodes that are not among the peers, at the address of their last hello. */
     private final Map<String, InetSocketAddress> strangers = new ConcurrentHashMap<>();
 
     private final Map<DropCause, Long> dropped = new ConcurrentHashMap<>();

@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 
 /**
- * A short text that a part of this node tells the same part of its peers with every greeting, and theirs. What it means is up to whoever
+ * A short text that a part of this node tells the same part of its peers with every hello, and theirs. What it means is up to whoever
  * tells it. Nodes of earlier versions neither get nor tell one. Thread-safe.
  */
 public interface PeerNews {
@@ -20,6 +20,6 @@ public interface PeerNews {
     /** The newest news of each peer that holds the same log. */
     SortedMap<String, News> ofPeers();
 
-    /** The log that this node holds, as its greetings say; {@link Datagram.Hello#NONE} before the first one. */
+    /** The log that this node holds, as its hellos say; {@link Datagram.Hello#NONE} before the first one. */
     UUID log();
 }

@@ -22,10 +22,10 @@
  *   <li>A nack that says that an incarnation is over names that incarnation, and an incarnation that is over never comes
  *       back: it is true whenever it is read. Any other nack only shows that the path works both ways.
  *   <li>A last will is on the network only after its incarnation has ended, so it is true whenever it is read, too.
- *   <li>A greeting names its sender's incarnation and a number that grows: one that is older than the newest heard is ignored. A welcome in
+ *   <li>A hello names its sender's incarnation and a number that grows: one that is older than the newest heard is ignored. A welcome in
  *       it is valid for one nonce of the receiver's state directory only.
- *   <li>A node that is not a peer is answered at the address that its last greeting came from. A replayed one can send a few greetings
- *       elsewhere, and delay a node that is being added, until the next genuine greeting arrives.
+ *   <li>A node that is not a peer is answered at the address that its last hello came from. A replayed one can send a few hellos
+ *       elsewhere, and delay a node that is being added, until the next genuine hello arrives.
  *   <li>A datagram for another receiver or another cluster is dropped: the MAC covers both.
  * </ul>
  *

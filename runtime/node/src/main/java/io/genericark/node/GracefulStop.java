@@ -26,7 +26,7 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
     /** How long a machine waits until another one has booted. */
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
 
-    private static final Duration ROUND = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration ROUND_IS_OVER = Duration.ofSeconds(30);
 
     void stop(ArkNode node) {
@@ -53,7 +53,7 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
                 said = waitsFor.get();
                 LOG.info("waiting before the reboot, {} min at most: {}", LONGEST_TURN.toMinutes(), said);
             }
-            Thread.sleep(ROUND);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
@@ -62,10 +62,10 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
         while (waited.compareTo(HANDOVER) < 0 || (isBusy(node) && waited.compareTo(LONGEST) < 0)) {
             manager.moreTime(ROUND_IS_OVER);
             try {
-                node.ended().get(ROUND.toMillis(), TimeUnit.MILLISECONDS);
+                node.ended().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException _) {
-                waited = waited.plus(ROUND);
+                waited = waited.plus(POLL_INTERVAL);
             }
         }
         LOG.warn("resources have not moved within {} s; releasing them", waited.toSeconds());

@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The way from a cluster to a definition. The commands work in their order, and can be begun anew at any point: a new plan has the rest.
+ * The commands that bring a cluster in line with a definition. They run in order, and can be started again at any point: a new plan has the rest.
  *
  * @param steps what the nodes would do
  * @param outdated resources that will run with earlier parameters until their next restore
@@ -43,10 +43,10 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
             Surplus surplus,
             NewParameters parameters,
             Wording wording) {
-        var rehearsed = new DryRunChanges(state);
-        var definitions = new DefinitionChanges(rehearsed, here, wanted, surplus, wording);
-        var services = new ServiceChanges(rehearsed, wanted, surplus);
-        var placement = new PlacementChanges(rehearsed, wanted, surplus, wording);
+        var dryRun = new DryRunChanges(state);
+        var definitions = new DefinitionChanges(dryRun, here, wanted, surplus, wording);
+        var services = new ServiceChanges(dryRun, wanted, surplus);
+        var placement = new PlacementChanges(dryRun, wanted, surplus, wording);
         definitions.pushKits();
         definitions.fencing();
         placement.sites();
@@ -68,7 +68,7 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
         if (parameters == NewParameters.NOW) {
             services.restart();
         }
-        return rehearsed.plan();
+        return dryRun.plan();
     }
 
     /** True when something is taken out of service, if only for a moment, or deleted. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * with the cluster's own state machine; changes nothing else. Not safe for threads; one use.
  */
 public final class DryRun {
-    /** More rounds than any plan needs: each places or releases at least one hierarchy. */
-    private static final int ROUNDS = 100;
+    /** More passes than any plan needs: each places or releases at least one hierarchy. */
+    private static final int MAX_PASSES = 100;
 
     private static final String BY = "rehearsal";
 
@@ -67,7 +67,7 @@ public final class DryRun {
 
     /** Carries out what the state asks of every owner, until nothing is left to do. */
     public DryRun carryOut() {
-        for (var round = 0; round < ROUNDS; round++) {
+        for (var pass = 0; pass < MAX_PASSES; pass++) {
             var before = state;
             for (var hierarchy : Hierarchies.all(state)) {
                 carryOut(hierarchy);

@@ -2,7 +2,7 @@ package io.genericark.shell.setup;
 
 import java.util.regex.Pattern;
 
-/** The names that fit into commands, file names and heartbeats. */
+/** Rules for names, so that they fit into commands, file names and heartbeats. */
 final class NameRules {
     private static final Pattern GOOD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** How clients come to the web service: the resources that lead them there, and where a request goes now. */
+/** How clients reach the web service: the resources that lead them there, and where a request goes now. */
 public enum ClientPath {
     /** Route tables lead a virtual IP to the owner. */
     ROUTE_TABLE(

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Ports of the loopback address that nobody uses. Taken from below the range from which the kernel serves clients, so that
- * a node finds its port free again when it is started anew.
+ * a node finds its port free again when it is restarted.
  */
 public final class FreePorts {
     private static final int LOWEST = 20_000;

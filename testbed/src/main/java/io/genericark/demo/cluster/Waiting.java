@@ -21,10 +21,10 @@ public final class Waiting {
     }
 
     /** Returns what there is as soon as there is something. */
-    public static <T> T untilPresent(String what, Supplier<Optional<T>> look) {
+    public static <T> T untilPresent(String what, Supplier<Optional<T>> probe) {
         var deadline = System.nanoTime() + GENEROUS.toNanos();
         while (true) {
-            var found = look.get();
+            var found = probe.get();
             if (found.isPresent()) {
                 return found.get();
             }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The demo's own commands: what is done to the cluster from outside. Thread-safe; blocks while it does it. */
+/** The demo's own commands: they inject faults into the cluster. Thread-safe; each blocks until it is done. */
 final class FaultCommands {
     static final String HELP = """
             kill NODE          SIGKILL to everything of a node: node, kit-host, guard, service

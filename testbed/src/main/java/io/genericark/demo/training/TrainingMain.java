@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Makes the class-data archives of an installation. A kit-host is trained by itself; then two nodes form a cluster and bring a
- * script in service, a shell looks at them, and agent and guard write down the classes that they have loaded. This process
+ * script in service, a shell queries them, and agent and guard write down the classes that they have loaded. This process
  * itself is the training of the demo: the launcher has it write its archive when it ends.
  *
  * <p>Exit code 1, with the reason, when not all archives could be made; those that were made are good.

@@ -38,7 +38,7 @@ public final class AwsForScripts implements ScriptLibrary {
             "route53", SDK + "route53.Route53Client",
             "elbv2", SDK + "elasticloadbalancingv2.ElasticLoadBalancingV2Client",
             "sts", SDK + "sts.StsClient");
-    private static final Pattern LOOK = Pattern.compile("(describe|get|list|search|lookup|test)[A-Z].*");
+    private static final Pattern READ_ONLY = Pattern.compile("(describe|get|list|search|lookup|test)[A-Z].*");
 
     private final AwsClients clients;
     private final InstanceMetadata metadata = new InstanceMetadata();
@@ -59,7 +59,7 @@ public final class AwsForScripts implements ScriptLibrary {
 
     @Override
     public boolean changes(String service, String operation) {
-        return !LOOK.matcher(operation).matches();
+        return !READ_ONLY.matcher(operation).matches();
     }
 
     @Override

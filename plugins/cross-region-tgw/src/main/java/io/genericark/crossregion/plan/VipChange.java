@@ -25,7 +25,7 @@ public sealed interface VipChange extends Change {
      *
      * @param destination the destination of the route: the VIP, or a prefix list that contains nothing else
      * @param from the current target; empty if there is no route
-     * @param necessity NEEDED if the active node's region is out of service without it, else OWED
+     * @param necessity NEEDED if the active node's region is out of service without it, else DEFERRABLE
      * @param after the targets of the next tables on the path, if this plan changes them, too: written before them, this change
      *     could create a loop
      */

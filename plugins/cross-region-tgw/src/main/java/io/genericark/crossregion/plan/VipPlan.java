@@ -141,7 +141,7 @@ final class VipPlan {
                 ours.map(ExistingRoute.Ours::shown),
                 to,
                 choice.stage(),
-                here ? Necessity.NEEDED : Necessity.OWED,
+                here ? Necessity.NEEDED : Necessity.DEFERRABLE,
                 onwards.stream()
                         .map(next -> RouteChange.target(placeOf(next), next, destination(next)))
                         .toList(),

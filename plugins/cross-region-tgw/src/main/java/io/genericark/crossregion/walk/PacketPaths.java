@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts together the way of each source to a VIP and back: routes, filters, the table to blame, and the commands that help. Pure. */
+/** Builds the path from each source to a VIP and back: routes, filters, the table to blame, and the commands that help. Pure. */
 final class PacketPaths {
     private final TopologyIndex index;
     private final AccessRules rules;

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The paths of packets to a VIP from everywhere, and of the replies. Deterministic: the same arguments give the same walk.
+ * The paths of packets to a VIP from everywhere, and of the replies. Deterministic: the same arguments give the same result.
  *
  * @param owner the interface that the VIP should reach, for messages
  * @param ports for which security groups and network ACLs were checked

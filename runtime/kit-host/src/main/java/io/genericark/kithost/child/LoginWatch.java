@@ -35,7 +35,7 @@ final class LoginWatch {
     /**
      * Call after a child has ended.
      *
-     * @param groupIsEmpty then nothing is left that could log in, and one more look finds what has logged in already
+     * @param groupIsEmpty then nothing is left that could log in, and one more scan finds what has logged in already
      */
     synchronized void end(boolean groupIsEmpty) {
         children--;

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a node does about alerts, round by round: it derives them from the log, and if it is the one that sends them, puts them into the
+ * Derives alerts from the log on each tick and, if this node is the sender, puts them into the
  * outbox. The node that joined first sends, so a node that returns takes nothing over. For one thread; blocks on the disk.
  */
 public final class AlertMonitor {
@@ -89,7 +89,7 @@ public final class AlertMonitor {
     }
 
     /**
-     * The moment of a round.
+     * The moment of a tick.
      *
      * @param obstacle why this node has no quorum; empty when it has one, or cannot know
      * @param reboot why this machine is about to reboot; empty when it is not
@@ -175,22 +175,22 @@ public final class AlertMonitor {
         toldReboot = reboot.isTold(delivered) ? moment.reboot() : "";
     }
 
-    /** The greetings to others name it. */
+    /** The hellos to others name it. */
     private boolean isLogKnown(ClusterState state) {
         return state.nodes().size() == 1 || !news.log().equals(Datagram.Hello.NONE);
     }
 
     /** Before the last restart, this node may have told a beginning without its end. */
     private void continueFormerRun(NodeWatch watch) throws IOException {
-        var letters = new ArrayList<Map.Entry<OutboxEntry, Alert>>();
+        var entries = new ArrayList<Map.Entry<OutboxEntry, Alert>>();
         for (var box : List.of(Box.SENT, Box.WAITING)) {
             for (var entry : outbox.list(box)) {
                 if (entry.origin() == Origin.NODE) {
-                    outbox.read(entry, box).ifPresent(alert -> letters.add(Map.entry(entry, alert)));
+                    outbox.read(entry, box).ifPresent(alert -> entries.add(Map.entry(entry, alert)));
                 }
             }
         }
-        letters.stream()
+        entries.stream()
                 .filter(each -> each.getValue().kind() == watch.kind())
                 .max(Comparator.comparing(each -> each.getKey().notice()))
                 .filter(last -> last.getValue().state() == Alert.State.BEGUN)

@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps in the outbox what destinations have to get, and remembers what they have got. Level-triggered: a round compares notices, letters and
+ * Keeps in the outbox what destinations have to get, and remembers what they have got. Level-triggered: a tick compares notices, entries and
  * what was delivered, so that a crash at any moment loses nothing. For one thread; blocks on the disk.
  */
 final class AlertQueue {
@@ -30,7 +30,7 @@ final class AlertQueue {
     private final UnaryOperator<Alert> signature;
     private final SortedMap<String, DeliveryProgress> delivered = new TreeMap<>();
 
-    /** Whether the process that sends letters runs. Meanwhile none is withdrawn, because it may be under way. */
+    /** Whether the process that sends entries runs. Meanwhile none is withdrawn, because it may be under way. */
     enum Sender {
         RUNNING,
         ENDED
@@ -61,7 +61,7 @@ final class AlertQueue {
     }
 
     /**
-     * One round.
+     * One tick.
      *
      * @param from the log index after which a destination gets notices of which no node knows what it has got
      * @param index the log index up to which all notices are known
@@ -74,7 +74,7 @@ final class AlertQueue {
             long now,
             Sender sender)
             throws IOException {
-        var waiting = new HashSet<>(outbox.list(Box.WAITING)); // first: a letter that is sent meanwhile is in both
+        var waiting = new HashSet<>(outbox.list(Box.WAITING)); // first: an entry that is sent meanwhile is in both
         var names = destinations.stream().map(Destination::name).toList();
         delivered.keySet().retainAll(names);
         names.forEach(name -> delivered.putIfAbsent(name, DeliveryProgress.upTo(from.applyAsLong(name))));
@@ -113,13 +113,13 @@ final class AlertQueue {
     }
 
     private void note(Box box) throws IOException {
-        var letters = outbox.list(box);
-        for (var entry : letters) {
+        var entries = outbox.list(box);
+        for (var entry : entries) {
             if (entry.origin() == origin) {
                 delivered.computeIfPresent(entry.destination(), (name, known) -> known.with(entry.notice()));
             }
         }
-        outbox.trim(letters, box);
+        outbox.trim(entries, box);
     }
 
     private boolean isDelivered(OutboxEntry entry) {
@@ -135,7 +135,7 @@ final class AlertQueue {
         }
     }
 
-    /** One destination in one round. */
+    /** One destination in one tick. */
     private final class Turn {
         private final Destination destination;
         private final Set<OutboxEntry> waiting;

@@ -9,7 +9,7 @@ import io.genericark.node.common.Ports;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Everything of a node that can touch a resource, with what the other parts of the node ask of it. */
+/** Runs and releases the resources of a node, and reports the state of its guard and kit-host. */
 public interface NodeExecutor extends Ports.ResourceExecutor, AutoCloseable {
     /** The kits of this node. */
     KitHosts kitHosts();

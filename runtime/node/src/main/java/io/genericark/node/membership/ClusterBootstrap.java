@@ -173,7 +173,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         }
     }
 
-    /** A peer's greeting has arrived. */
+    /** A peer's hello has arrived. */
     public void hear(Hello hello) {
         timer.execute(() -> guarded(() -> {
             var isNews = hellos.hear(hello, surroundings.bootNanos().getAsLong());
@@ -342,7 +342,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         });
     }
 
-    /** The greetings of peers. A member hears others, too, and only answers them. */
+    /** The hellos of peers. A member hears others, too, and only answers them. */
     private SortedMap<NodeId, Hello> heard() {
         var heard = heardFromAll();
         if (surroundings.replicatedState().state().nodes().containsKey(settings.self())) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells every peer what this node's state directory holds, and whether the peer may join the log. For one thread. */
 final class HelloSender {
-    /** What fits into a greeting, whoever has built this version. */
+    /** What fits into a hello, whoever has built this version. */
     private static final String VERSION = Version.TEXT.substring(0, Math.min(Version.TEXT.length(), 40));
 
     private final NodeSettings settings;
@@ -45,7 +45,7 @@ final class HelloSender {
         this.repair = repair;
     }
 
-    /** Sets the paths to use; before this call no greeting is sent. */
+    /** Sets the paths to use; before this call no hello is sent. */
     void over(BiConsumer<String, Datagram> paths) {
         send = paths;
     }
@@ -113,7 +113,7 @@ final class HelloSender {
     }
 
     /**
-     * Whether an empty peer has lost its state. A greeting from before it joined does not count: its incarnation is not
+     * Whether an empty peer has lost its state. A hello from before it joined does not count: its incarnation is not
      * newer than the known one.
      */
     boolean isLost(Formation formation, Hello peer) {

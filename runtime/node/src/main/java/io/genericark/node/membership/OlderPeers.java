@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Finds peers that run a version without greetings: their heartbeats arrive, but never a greeting. Their consensus has no TLS, so they
+ * Finds peers that run a version without hellos: their heartbeats arrive, but never a hello. Their consensus has no TLS, so they
  * cannot share a log with this node. Thread-safe.
  */
 public final class OlderPeers {
@@ -16,7 +16,7 @@ public final class OlderPeers {
 
     private static final long PRESENT_NANOS = 3_000_000_000L;
 
-    /** When the peer's last greeting arrived, or its first heartbeat, and its last datagram. */
+    /** When the peer's last hello arrived, or its first heartbeat, and its last datagram. */
     private record Heard(long greeted, long last) {}
 
     private final TreeMap<String, Heard> peers = new TreeMap<>();

@@ -24,7 +24,7 @@ public final class OwnRemoval {
     private final NodeId self;
     private final ReplicatedState replicatedState;
     private final ConsensusLog log;
-    /** Nodes whose last greeting says that this one is none of theirs. */
+    /** Nodes whose last hello says that this one is none of theirs. */
     private final Set<String> refusing = ConcurrentHashMap.newKeySet();
 
     private volatile boolean begun;

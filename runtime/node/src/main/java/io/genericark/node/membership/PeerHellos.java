@@ -41,7 +41,7 @@ final class PeerHellos {
                 && a.build().equals(b.build());
     }
 
-    /** The valid greetings, by peer. */
+    /** The valid hellos, by peer. */
     SortedMap<NodeId, Hello> valid(long now) {
         var valid = new TreeMap<NodeId, Hello>();
         newest.forEach((peer, heard) -> {

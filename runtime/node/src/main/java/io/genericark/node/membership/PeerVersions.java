@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which version each peer runs, as its greetings say. Thread-safe. What was heard stays true until the peer is started again: an incarnation
+ * Which version each peer runs, as its hellos say. Thread-safe. What was heard stays true until the peer is started again: an incarnation
  * never changes its version.
  */
 public final class PeerVersions {
@@ -23,7 +23,7 @@ public final class PeerVersions {
         newest.merge(new NodeId(hello.from()), hello, (last, next) -> PeerHellos.isOlder(next, last) ? last : next);
     }
 
-    /** The newest format level that the sender of this greeting reads. */
+    /** The newest format level that the sender of this hello reads. */
     static int formatLevel(Hello hello) {
         return Math.max(FormatLevels.OLDEST, hello.build().formatLevel());
     }

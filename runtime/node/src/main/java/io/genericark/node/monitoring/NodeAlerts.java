@@ -129,7 +129,7 @@ final class NodeAlerts implements AutoCloseable {
         void run() throws IOException;
     }
 
-    /** A failure is tried again by the next round; the log has each one once. */
+    /** A failure is tried again by the next tick; the log has each one once. */
     private void guarded(Step step) {
         try {
             step.run();

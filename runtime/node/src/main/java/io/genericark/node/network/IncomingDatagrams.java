@@ -22,7 +22,7 @@ record IncomingDatagrams(
         OwnRemoval removal,
         PeerVersions versions,
         DelayMeter meter,
-        Consumer<Hello> greetings,
+        Consumer<Hello> hellos,
         Consumer<NodeEvent> events)
         implements HeartbeatListener {
 
@@ -32,7 +32,7 @@ record IncomingDatagrams(
         if (datagram instanceof Hello hello) {
             removal.hear(hello);
             versions.hear(hello);
-            greetings.accept(hello);
+            hellos.accept(hello);
         } else {
             UdpPaths.event(datagram).ifPresent(events);
         }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class RemoteHosts {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final Duration ROUND = Duration.ofSeconds(4);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
     /** A single lost packet says nothing. */
     private static final int REPORT_AFTER = 3;
     /** By then every node with the same problem has reported it, and all of them keep their services. */
@@ -74,7 +74,7 @@ final class RemoteHosts {
                 }
             });
         }
-        return result.completeOnTimeout(false, ROUND.toMillis(), TimeUnit.MILLISECONDS)
+        return result.completeOnTimeout(false, PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

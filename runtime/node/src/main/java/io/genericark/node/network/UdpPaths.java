@@ -49,7 +49,7 @@ final class UdpPaths implements Ports.Paths {
         paths.send(to.value(), new Datagram.Nack(self, toIncarnation, round, wire));
     }
 
-    /** The core's event for a datagram; empty for greetings, which the core does not handle. */
+    /** The core's event for a datagram; empty for hellos, which the core does not handle. */
     static Optional<NodeEvent> event(Datagram datagram) {
         return switch (datagram) {
             case Datagram.Heartbeat h ->

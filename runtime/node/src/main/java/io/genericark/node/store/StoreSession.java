@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's access to the shared object, for its vote and for its part in the log. One thread does everything, one after the other.
  *
- * <p>Thread-safe. Futures complete on the keeper's thread, with an answer and never with an exception; callbacks must not block there.
+ * <p>Thread-safe. Futures complete on the session's thread, with an answer and never with an exception; callbacks must not block there.
  */
 public final class StoreSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreSession.class);
@@ -61,7 +61,7 @@ public final class StoreSession implements AutoCloseable {
      *
      * @param bootNanos the machine's clock that leases are measured by
      * @param confirmed hears of every confirmed write while this node has the vote, whether the node or the log has asked for it; called on
-     *     the keeper's thread. Once a node has proposed to give the vote back, they must no longer extend its lease.
+     *     the session's thread. Once a node has proposed to give the vote back, they must no longer extend its lease.
      */
     public StoreSession(
             SharedObject object,

@@ -51,7 +51,7 @@ final class ContainerCredentials {
         }
     }
 
-    /** The token is read anew each time: EKS replaces the file. */
+    /** The token is read again each time: EKS replaces the file. */
     private static Map<String, String> authorization(AwsEnvironment environment) throws IOException {
         Optional<String> file = environment.variable("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE");
         Optional<String> token = file.isPresent()

@@ -51,7 +51,7 @@ public final class CurrentCredentials {
         return now.credentials();
     }
 
-    /** Looks again, because AWS refused these; the same if there are no others. */
+    /** Reads them again, because AWS refused these; the same if there are no others. */
     public Credentials insteadOf(Credentials refused) throws AwsAccessException, InterruptedException {
         return insteadOf(Optional.of(refused));
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which VIPs to rehearse on: those of a resource, as this node observes them now, or those of a file. Options override the kit's parameters. */
+/** The VIPs of a dry run: those of a resource, as this node observes them now, or those of a file. Options override the kit's parameters. */
 public final class VipOptions {
     private static final String KIT = "cross-region-tgw";
 
