@@ -143,7 +143,7 @@ class PostgresqlIT {
         var postmaster = servers.postmaster(A);
         accepted(cluster.anyNode(), new Command.Remove(member(B)));
         TestCluster.eventually()
-                .until(() -> !cluster.node(A).look().state().dataOf(PRIMARY).isCurrentOn(B));
+                .until(() -> !cluster.node(A).snapshot().state().dataOf(PRIMARY).isCurrentOn(B));
 
         assertThat(cluster.node(A).submit(new Command.Switchover(PRIMARY, B, "the test wants it")))
                 .asString()
@@ -207,7 +207,7 @@ class PostgresqlIT {
         servers.awaitFollowing(primary, 2);
         TestCluster.eventually()
                 .until(() -> ScriptCluster.NODES.stream()
-                        .allMatch(cluster.anyNode().look().state().dataOf(PRIMARY)::isCurrentOn));
+                        .allMatch(cluster.anyNode().snapshot().state().dataOf(PRIMARY)::isCurrentOn));
     }
 
     private static void assertNothingIsLost(

@@ -73,7 +73,7 @@ final class Services {
 
     /** Whether the process exists and is no zombie. */
     static boolean runs(long pid) {
-        return ProcessTable.look(pid).isPresent();
+        return ProcessTable.read(pid).isPresent();
     }
 
     /** Replaces a file with a symbolic link, as this user. */
