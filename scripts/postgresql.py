@@ -55,7 +55,7 @@ kit: Kit = {
                         'help': 'asynchronous: a standby is promoted only if it was seen following within this time'},
         'synchronous': {'type': 'flag', 'default': False, 'help': 'a commit waits until one standby has it on disk'},
         'rebuild': {'type': 'flag', 'default': False,
-                    'help': 'may copy the primary anew where pg_rewind cannot help; the old data is kept once'},
+                    'help': 'may copy the primary again where pg_rewind cannot help; the old data is kept once'},
         'keep-wal': {'type': 'integer', 'default': 1024, 'min': 0, 'help': 'MB of WAL kept for standbys that are away'},
         'trust': {'default': '', 'help': 'node to promote although not all members were seen: at the first start, or when'
                                          ' their data is given up; take it away afterwards'},
