@@ -3,6 +3,7 @@
 VPC routes: DryRun changes nothing, targets are validated, and a route to a dead target is a blackhole.
 Transit gateway routes: ReplaceTransitGatewayRoute exists, routes name their attachment, and searches can filter by it.
 Addresses: an Elastic IP or a secondary address moves only if the request allows it, and leaves its old interface.
+Instances: they start with their secondary addresses and groups, and share the source/destination check with their primary interface.
 """
 
 import ipaddress
@@ -14,6 +15,7 @@ from moto.core.responses import ActionResult
 from moto.ec2.exceptions import DryRunClientError, EC2ClientError
 from moto.ec2.models.elastic_ip_addresses import ElasticAddressBackend
 from moto.ec2.models.elastic_network_interfaces import NetworkInterfaceBackend
+from moto.ec2.models.instances import Instance
 from moto.ec2.models.route_tables import Route
 from moto.ec2.responses.route_tables import RouteTables
 from moto.ec2.responses.transit_gateway_route_tables import TransitGatewayRouteTable
@@ -237,6 +239,21 @@ def assign_private_addresses(
     return original(backend, eni_id, private_ip_addresses, secondary_ips_count)
 
 
+def prepare_interfaces(original: Callable[..., Any], instance: Any, specifications: list[dict[str, Any]], **named: Any) -> None:
+    original(instance, specifications, **named)
+    for specification in specifications:
+        if not instance.security_groups and int(specification["DeviceIndex"]) == 0:
+            instance.security_groups = [instance.ec2_backend.get_security_group_from_id(it) for it in specification.get("Groups", [])]
+        secondary = [it["PrivateIpAddress"] for it in specification.get("PrivateIpAddresses", []) if not it.get("Primary")]
+        if secondary:
+            instance.ec2_backend.assign_private_ip_addresses(instance.nics[int(specification["DeviceIndex"])].id, secondary)
+
+
+def set_source_dest_check(instance: Any, value: bool) -> None:
+    if hasattr(instance, "nics"):  # moto's constructor sets the default before there is an interface
+        instance.nics[0].source_dest_check = value
+
+
 def install() -> None:
     setattr(Route, "state", property(route_state))
     setattr(Route, "instance_id", property(route_instance))
@@ -249,3 +266,5 @@ def install() -> None:
     wrap(TransitGatewayRouteTable, "delete_transit_gateway_route", delete_transit_route)
     wrap(ElasticAddressBackend, "associate_address", associate_address)
     wrap(NetworkInterfaceBackend, "assign_private_ip_addresses", assign_private_addresses)
+    wrap(Instance, "prep_nics", prepare_interfaces)
+    setattr(Instance, "source_dest_check", property(lambda instance: instance.nics[0].source_dest_check, set_source_dest_check))
