@@ -39,7 +39,29 @@ resource "aws_iam_role_policy" "store" {
       Sid      = "ThirdVote"
       Effect   = "Allow"
       Action   = ["s3:GetObject", "s3:PutObject"]
-      Resource = "arn:${local.partition}:s3:::${local.bucket}/${local.store_key}"
+      Resource = "${local.bucket_arn}/${local.store_key}"
+    }]
+  })
+}
+
+# S3 calls KMS for the node. The context is the object, or the bucket if that has an S3 Bucket Key.
+resource "aws_iam_role_policy" "store_key" {
+  count = var.bucket_kms_key_arn == null ? 0 : 1
+  name  = "store-key"
+  role  = aws_iam_role.node.id
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [{
+      Sid      = "ThirdVoteKey"
+      Effect   = "Allow"
+      Action   = ["kms:Decrypt", "kms:GenerateDataKey"]
+      Resource = var.bucket_kms_key_arn
+      Condition = {
+        StringEquals = {
+          "kms:ViaService"                   = "s3.${local.region}.amazonaws.com"
+          "kms:EncryptionContext:aws:s3:arn" = [local.bucket_arn, "${local.bucket_arn}/${local.store_key}"]
+        }
+      }
     }]
   })
 }

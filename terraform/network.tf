@@ -8,7 +8,7 @@ locals {
   vpc_id = data.aws_subnet.node[local.nodes[0]].vpc_id
 }
 
-# Its rules are all there are: Terraform removes others.
+# Terraform deletes every rule that is not listed here. More go into peer_ports, or into a group of security_group_ids.
 resource "aws_security_group" "node" {
   name_prefix = "${var.name}-ark-"
   description = "Generic ARK nodes of the cluster ${var.name}"
@@ -28,6 +28,16 @@ resource "aws_security_group" "node" {
     to_port     = 7401
     protocol    = "udp"
     self        = true
+  }
+  dynamic "ingress" {
+    for_each = setsubtract(var.peer_ports, [7400])
+    content {
+      description = "replication between the nodes"
+      from_port   = ingress.value
+      to_port     = ingress.value
+      protocol    = "tcp"
+      self        = true
+    }
   }
   dynamic "ingress" {
     for_each = length(var.client_cidrs) == 0 ? [] : var.service_ports
@@ -72,6 +82,7 @@ resource "aws_network_interface" "node" {
   tags              = merge(var.tags, { Name = "${var.name}-${each.key}" })
 
   lifecycle {
+    ignore_changes = [source_dest_check] # every kit that routes a virtual IP turns it off, also without virtual_ip
     precondition {
       condition     = length(distinct([for subnet in data.aws_subnet.node : subnet.availability_zone])) == 2
       error_message = "Both subnets are in the availability zone ${data.aws_subnet.node[each.key].availability_zone}. Choose subnets in two zones, so that one node survives the failure of a zone."

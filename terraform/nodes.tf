@@ -62,12 +62,28 @@ resource "aws_instance" "node" {
     kms_key_id  = var.kms_key_arn
   }
 
-  # Each of these would stop or replace both nodes at once. They take effect when a node is replaced: README.md.
   lifecycle {
-    ignore_changes = [ami, instance_type, key_name, user_data, root_block_device[0].kms_key_id]
+    ignore_changes = [
+      # Each of these would stop or replace both nodes at once. They take effect when a node is replaced: README.md.
+      ami, instance_type, key_name, user_data, root_block_device[0].kms_key_id,
+      # The provider would write its default, true, to the interface, and AWS would drop all packets to the virtual IP.
+      source_dest_check,
+      # An update would rewrite the tags of every attached volume. aws_ec2_tag.root_disk updates the root disk alone.
+      volume_tags,
+    ]
   }
   depends_on = [
-    aws_iam_role_policy.store, aws_iam_role_policy.cluster_key, aws_iam_role_policy.decrypt,
+    aws_iam_role_policy.store, aws_iam_role_policy.store_key, aws_iam_role_policy.cluster_key, aws_iam_role_policy.decrypt,
     aws_iam_role_policy.package, aws_iam_role_policy.session_manager,
   ]
+}
+
+# Not root_block_device.tags: the provider does not read those back for an instance that was created with volume_tags.
+resource "aws_ec2_tag" "root_disk" {
+  for_each = {
+    for pair in setproduct(local.nodes, keys(merge(var.tags, {}))) : join("/", pair) => { node = pair[0], key = pair[1] } if pair[1] != "Name"
+  }
+  resource_id = aws_instance.node[each.value.node].root_block_device[0].volume_id
+  key         = each.value.key
+  value       = var.tags[each.value.key]
 }

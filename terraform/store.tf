@@ -8,6 +8,7 @@ resource "aws_s3_bucket" "store" {
 }
 
 locals {
-  bucket    = var.bucket == null ? one(aws_s3_bucket.store[*].bucket) : var.bucket
-  store_key = "ark/${var.name}"
+  bucket     = var.bucket == null ? one(aws_s3_bucket.store[*].bucket) : var.bucket
+  bucket_arn = "arn:${local.partition}:s3:::${local.bucket}"
+  store_key  = "ark/${var.name}"
 }

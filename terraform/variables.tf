@@ -71,6 +71,16 @@ variable "client_cidrs" {
   default     = []
 }
 
+variable "peer_ports" {
+  description = "More TCP ports between the two nodes, such as 7789 for DRBD or 5432 for PostgreSQL's replication."
+  type        = list(number)
+  default     = []
+  validation {
+    condition     = alltrue([for port in var.peer_ports : port >= 1 && port <= 65535 && floor(port) == port])
+    error_message = "A port is a whole number from 1 to 65535, as in [7789]."
+  }
+}
+
 variable "fencing" {
   description = "Whether a lost node is shut down: off, after (the takeover does not wait for it) or before (the takeover waits)."
   type        = string
@@ -85,6 +95,20 @@ variable "bucket" {
   description = "An S3 bucket of this region for the object that is the third vote. Default: a new one."
   type        = string
   default     = null
+}
+
+variable "bucket_kms_key_arn" {
+  description = "The customer managed KMS key that encrypts that bucket, if it has one."
+  type        = string
+  default     = null
+  validation {
+    condition     = var.bucket_kms_key_arn == null || can(regex("^arn:[^:]+:kms:[^:]+:[0-9]{12}:key/.+$", var.bucket_kms_key_arn))
+    error_message = "IAM needs the ARN of the key, not its id or an alias. Find it with: aws kms describe-key --key-id KEY"
+  }
+  validation {
+    condition     = var.bucket_kms_key_arn == null || var.bucket != null
+    error_message = "The module's own bucket uses no KMS key. Set bucket, too, or remove bucket_kms_key_arn."
+  }
 }
 
 variable "kms_key_arn" {
@@ -106,13 +130,13 @@ variable "ssh" {
 }
 
 variable "security_group_ids" {
-  description = "More security groups for the nodes, such as one for the replication of your service."
+  description = "More security groups for the nodes, for rules that no variable covers."
   type        = list(string)
   default     = []
 }
 
 variable "tags" {
-  description = "Tags for everything that is created."
+  description = "Tags for everything that is created. Terraform must know the keys when it plans."
   type        = map(string)
   default     = {}
 }

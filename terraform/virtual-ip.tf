@@ -1,4 +1,4 @@
-# A route to one node in each table. From then on the kit ec2-routetable leads them, and Terraform leaves them as they are.
+# Each table gets a route to the first node. From then on the kits choose its target, and Terraform leaves that alone.
 
 data "aws_vpc" "this" {
   id = local.vpc_id
@@ -11,7 +11,7 @@ resource "aws_route" "virtual_ip" {
   network_interface_id   = aws_instance.node[local.nodes[0]].primary_network_interface_id
 
   lifecycle {
-    ignore_changes = [network_interface_id]
+    ignore_changes = [network_interface_id, transit_gateway_id, vpc_endpoint_id]
     precondition {
       condition = alltrue([
         for block in data.aws_vpc.this.cidr_block_associations[*].cidr_block :
@@ -22,7 +22,7 @@ resource "aws_route" "virtual_ip" {
   }
 }
 
-# As `ark kit iam ec2-routetable` prints it, for these tables. The source/dest check is off already, and no route is missing.
+# As `ark kit iam ec2-routetable` prints it, for these tables and interfaces. No route is missing, so the kit creates none.
 resource "aws_iam_role_policy" "virtual_ip" {
   count = var.virtual_ip == null ? 0 : 1
   name  = "virtual-ip"
@@ -41,6 +41,12 @@ resource "aws_iam_role_policy" "virtual_ip" {
         Effect   = "Allow"
         Action   = "ec2:ReplaceRoute"
         Resource = [for table in values(var.route_table_ids) : "${local.ec2}:route-table/${table}"]
+      },
+      {
+        Sid      = "Accept"
+        Effect   = "Allow"
+        Action   = "ec2:ModifyNetworkInterfaceAttribute"
+        Resource = [for node in local.nodes : "${local.ec2}:network-interface/${aws_network_interface.node[node].id}"]
       },
     ]
   })

@@ -46,7 +46,7 @@ run "with_three_variables" {
     error_message = "Only the nodes reach each other, and only at the ports of the product."
   }
   assert {
-    condition     = length(aws_iam_role_policy.virtual_ip) + length(aws_iam_role_policy.fencing) + length(aws_iam_role_policy.package) == 0
+    condition     = length(aws_iam_role_policy.virtual_ip) + length(aws_iam_role_policy.fencing) + length(aws_iam_role_policy.package) + length(aws_iam_role_policy.store_key) == 0
     error_message = "The role has no right that it does not need."
   }
   assert {
@@ -100,20 +100,47 @@ run "a_replaced_node_gets_what_is_new" {
 
 run "with_everything" {
   variables {
-    virtual_ip      = "10.99.0.10"
-    route_table_ids = { nodes = "rtb-1", clients = "rtb-2" }
-    service_ports   = [443]
-    client_cidrs    = ["10.0.0.0/8"]
-    fencing         = "before"
-    bucket          = "our-bucket"
-    kms_key_arn     = "arn:aws:kms:eu-west-1:123456789012:key/1"
-    package         = { url = "s3://our-bucket/ark.deb", sha256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855" }
-    ssh             = { key_name = "admin", cidrs = ["192.0.2.1/32"] }
-    session_manager = false
+    virtual_ip         = "10.99.0.10"
+    route_table_ids    = { nodes = "rtb-1", clients = "rtb-2" }
+    service_ports      = [443]
+    client_cidrs       = ["10.0.0.0/8"]
+    fencing            = "before"
+    peer_ports         = [7789, 7400]
+    bucket             = "our-bucket"
+    bucket_kms_key_arn = "arn:aws:kms:eu-west-1:123456789012:key/2"
+    kms_key_arn        = "arn:aws:kms:eu-west-1:123456789012:key/1"
+    package            = { url = "s3://our-bucket/ark.deb", sha256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855" }
+    ssh                = { key_name = "admin", cidrs = ["192.0.2.1/32"] }
+    session_manager    = false
   }
   assert {
-    condition     = toset([for rule in aws_security_group.node.ingress : rule.from_port]) == toset([7400, 7401, 443, 22])
+    condition     = toset([for rule in aws_security_group.node.ingress : rule.from_port]) == toset([7400, 7401, 7789, 443, 22])
     error_message = "Clients and administrators reach their ports."
+  }
+  assert {
+    condition     = join(" ", sort([for rule in aws_security_group.node.ingress : rule.from_port if rule.self == true])) == "7400 7401 7789"
+    error_message = "Each port between the nodes has one rule."
+  }
+  assert {
+    condition = jsondecode(one(aws_iam_role_policy.store_key).policy).Statement[0] == {
+      Sid      = "ThirdVoteKey"
+      Effect   = "Allow"
+      Action   = ["kms:Decrypt", "kms:GenerateDataKey"]
+      Resource = "arn:aws:kms:eu-west-1:123456789012:key/2"
+      Condition = {
+        StringEquals = {
+          "kms:ViaService"                   = "s3.eu-west-1.amazonaws.com"
+          "kms:EncryptionContext:aws:s3:arn" = ["arn:aws:s3:::our-bucket", "arn:aws:s3:::our-bucket/ark/office"]
+        }
+      }
+    }
+    error_message = "The role may use the bucket's key for the store only."
+  }
+  assert {
+    condition = toset(jsondecode(one(aws_iam_role_policy.virtual_ip).policy).Statement[2].Resource) == toset([
+      for interface in aws_network_interface.node : "arn:aws:ec2:eu-west-1:123456789012:network-interface/${interface.id}"
+    ])
+    error_message = "The role may turn off the source/destination check of the two interfaces."
   }
   assert {
     condition     = jsondecode(aws_iam_role_policy.store.policy).Statement[0].Resource == "arn:aws:s3:::our-bucket/ark/office"
@@ -146,6 +173,31 @@ run "a_virtual_ip_without_route_tables_is_refused" {
     virtual_ip = "10.99.0.10"
   }
   expect_failures = [var.virtual_ip]
+}
+
+run "a_peer_port_out_of_range_is_refused" {
+  command = plan
+  variables {
+    peer_ports = [77890]
+  }
+  expect_failures = [var.peer_ports]
+}
+
+run "an_alias_of_the_buckets_key_is_refused" {
+  command = plan
+  variables {
+    bucket             = "our-bucket"
+    bucket_kms_key_arn = "arn:aws:kms:eu-west-1:123456789012:alias/s3"
+  }
+  expect_failures = [var.bucket_kms_key_arn]
+}
+
+run "a_buckets_key_without_a_bucket_is_refused" {
+  command = plan
+  variables {
+    bucket_kms_key_arn = "arn:aws:kms:eu-west-1:123456789012:key/2"
+  }
+  expect_failures = [var.bucket_kms_key_arn]
 }
 
 run "two_subnets_in_one_zone_are_refused" {

@@ -81,6 +81,12 @@ resource "aws_instance" "node" {
   metadata_options {
     http_tokens = "required"
   }
+  lifecycle {
+    ignore_changes = [
+      ami,               # a newer image would replace all nodes
+      source_dest_check, # the kit ec2-routetable turns it off
+    ]
+  }
   tags       = { Name = "${var.name}-${each.key}" }
   depends_on = [aws_route.internet]
 }
@@ -97,6 +103,9 @@ resource "aws_instance" "client" {
   vpc_security_group_ids = [each.value.group]
   metadata_options {
     http_tokens = "required"
+  }
+  lifecycle {
+    ignore_changes = [ami]
   }
   tags       = { Name = "${var.name}-client-${each.key}" }
   depends_on = [aws_route.internet, aws_route.other_internet]
