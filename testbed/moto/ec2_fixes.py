@@ -211,12 +211,20 @@ def search_transit_routes(call: Any) -> Any:
     return ActionResult({"routeSet": routes[:limit], "additionalRoutesAvailable": len(routes) > limit})
 
 
+def primary_public_ip(interface: Any) -> Any:
+    """moto has one public address for each interface. An Elastic IP on a secondary address must not hide the instance's own."""
+    return getattr(interface, "own_public_ip", None) or interface.public_ip
+
+
 def associate_address(
     original: Callable[..., Any], backend: Any, instance: Any = None, eni: Any = None, address: str | None = None,
     allocation_id: str | None = None, reassociate: bool = False,
 ) -> Any:
     elastic = (backend.address_by_ip([address]) if address else backend.address_by_allocation([allocation_id]))[0]
     before = elastic.eni
+    if eni is not None:
+        on_secondary = REQUEST.get("PrivateIpAddress", eni.private_ip_address) != eni.private_ip_address
+        eni.own_public_ip = primary_public_ip(eni) if on_secondary else None
     result = original(backend, instance, eni, address, allocation_id, REQUEST.get("AllowReassociation", "true") != "false")
     if before is not None and before is not elastic.eni:
         before.public_ip = None
@@ -268,3 +276,4 @@ def install() -> None:
     wrap(NetworkInterfaceBackend, "assign_private_ip_addresses", assign_private_addresses)
     wrap(Instance, "prep_nics", prepare_interfaces)
     setattr(Instance, "source_dest_check", property(lambda instance: instance.nics[0].source_dest_check, set_source_dest_check))
+    setattr(Instance, "public_ip_address", property(lambda instance: primary_public_ip(instance.nics[0])))
