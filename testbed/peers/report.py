@@ -1,18 +1,15 @@
-"""report.py DIRECTORY: the table of compare, from the files that the harness wrote there."""
+"""report.py DIRECTORY: the table of compare, from the files that trials wrote there."""
 
 import csv
 import math
-import os
 import pathlib
 import statistics
 import sys
 from collections.abc import Iterator
 
 SYSTEMS = ("ark", "pacemaker")
-IDLE_SECONDS = 60  # set by the harness
-MEMORY_FIELDS = {"rss": 2, "pss": 4}
 
-# What is shown, the test of the harness, and its column.
+# What is shown, the test, and its column.
 FIGURES = (
     ("machine dies: outage, ms", "crash", "outage_ms"),
     ("machine dies: two holders, ms", "crash", "holders"),
@@ -34,34 +31,15 @@ FIGURES = (
     ("load of the machine", "crash", "load"),
 )
 
-# The columns that measured.sh adds, in files of their own. With one owner at a time, all values are 0.
-ADDED = ("holders", "answers")
-
-
-def idle(file: pathlib.Path, column: str) -> list[float]:
-    """One value for each node."""
-    *memory, ticks = file.read_text().splitlines()
-    if column in MEMORY_FIELDS:
-        return [int(line.split(",")[MEMORY_FIELDS[column]]) / 1024 for line in memory]
-    before, after = ticks.removeprefix("cpu_ticks before:").split(f"after {IDLE_SECONDS} s:")
-    whole_core = IDLE_SECONDS * os.sysconf("SC_CLK_TCK")
-    return [100 * (int(b) - int(a)) / whole_core for a, b in zip(before.split(), after.split(), strict=True)]
-
-
-def trials(file: pathlib.Path, column: str) -> list[float]:
-    """One value for each trial; infinity where the service never answered again."""
-    rows = list(csv.DictReader(file.read_text().splitlines()))
-    if column not in ADDED:
-        return [float(row[column]) if row[column][:1].isdigit() else math.inf for row in rows]
-    added = file.with_stem(f"{file.stem}-{column}").read_text().split()
-    if len(added) != len(rows):
-        sys.exit(f"{file} has {len(rows)} trials, but {column} of {len(added)} were measured")
-    return [float(value) for value in added]
+# With one owner at a time, all values of these columns are 0.
+OVERLAPS = ("holders", "answers")
 
 
 def values(work: pathlib.Path, system: str, test: str, column: str) -> Iterator[float]:
-    for file in sorted(work.glob(f"{system}.*/*-{test}.csv")):
-        yield from idle(file, column) if test == "idle" else trials(file, column)
+    """One value for each trial, or for each node when idle; infinity where the service never answered again."""
+    for file in sorted(work.glob(f"{system}.*/{test}.csv")):
+        for row in csv.DictReader(file.read_text().splitlines()):
+            yield float(row[column]) if row[column] else math.inf
 
 
 def spread(found: list[float]) -> str:
@@ -81,7 +59,7 @@ def main(work: pathlib.Path) -> int:
         comparable = ours and theirs and statistics.median(theirs) > 0 and column != "load"
         ratio = f"{statistics.median(ours) / statistics.median(theirs):.2f}" if comparable else ""
         print(f"{title:44} {spread(ours):26} {spread(theirs):26} {ratio}")
-        if math.inf in ours or (column in ADDED and any(ours)):
+        if math.inf in ours or (column in OVERLAPS and any(ours)):
             correct = False
     good = "a successor in every trial, and never two holders after a crash or a partition"
     print("ark:", good if correct else "NO successor, or TWO holders")

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the peer's scripts have built in the stand-in: one VPC with two nodes.
+ * What {@code testbed/moto/topology.py} has built in the stand-in: one VPC with two nodes.
  *
  * @param tables the VPC's route tables that know the VIP, the main one first
  * @param enis of the two nodes

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The ClusterLabs agents, unmodified, run by the peer's {@code agent.sh}, which counts their calls of the {@code aws} program.
+ * The ClusterLabs agents, unmodified, run by {@code testbed/benchmarks/agents/agent.sh}, which logs their calls of the {@code aws} program.
  *
  * @param directory where {@code agent.sh} is; it keeps its log of calls there
  */

@@ -1,0 +1,28 @@
+# shellcheck shell=bash
+# Generic ARK for trials: three nodes, or two and a store.
+
+if [ "$NODES" = 2 ]; then export ARK_PROFILE=${ARK_PROFILE:-store}; fi
+
+ark_on() { on "$1" "$ARK_ROOT/ark" --socket /run/ark/admin.sock "${@:2}"; }
+
+create_cluster() {
+  local n
+  (umask 077 && head -c 32 /dev/urandom | base64 >"$RUN/cluster.key")
+  mkdir "$RUN/store"
+  for n in $(machines); do start_machine "$n"; done
+  await 300 is_ready 1
+  await 120 ark_on 1 kit show echo >/dev/null 2>&1
+  ark_on 1 resource create vip --kit vip --id "$VIP" --param address="$VIP/24" --policy check-interval=1s
+  ark_on 1 resource create echo --kit echo --param vip="$VIP" --param port="$PORT" --param program="$HERE/echo.pl" --policy check-interval=1s
+  ark_on 1 resource depend echo vip
+  ark_on 1 restore echo
+}
+
+# is_ready N: whether machine N sees all nodes online, and the store
+is_ready() {
+  [ "$(ark_on "$1" node list -o json 2>/dev/null | grep -o '"state": *"online"' | wc -l)" = "$NODES" ] || return 1
+  [ "$NODES" != 2 ] || [ "$(ark_on "$1" status | grep -Ec '^store .*: (rests|answers slowly)')" = 1 ]
+}
+
+# move FROM TO
+move() { ark_on "$1" switchover echo --to "n$2" --yes >>"$RUN/moves.log" 2>&1; }
