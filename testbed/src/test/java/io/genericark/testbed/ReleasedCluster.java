@@ -1,0 +1,169 @@
+package io.genericark.testbed;
+
+import static io.genericark.testbed.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.MembershipState;
+import io.genericark.core.NodeId;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Nodes of this build with the files that the users of a release have: its configuration and state in the resources
+ * {@code released/VERSION}, and the scripts and the vendor's jar in {@code released}. Never make these files again with a later build.
+ */
+final class ReleasedCluster implements AutoCloseable {
+    private final Path files;
+    private final Path root;
+    private final Path served;
+    private final List<TestNode> nodes = new ArrayList<>();
+
+    /** @param name of the cluster. Its stored resources keep their files in {@code /tmp/ark-NAME}, so one runs at a time */
+    ReleasedCluster(String version, String name, List<NodeId> ids, Path root)
+            throws IOException, InterruptedException, URISyntaxException {
+        var released = Path.of(Objects.requireNonNull(ReleasedCluster.class.getResource("released"))
+                .toURI());
+        this.files = released.resolve(version);
+        this.root = root;
+        served = Path.of("/tmp/ark-" + name);
+        deleteServed(); // of a test that was killed
+        Files.createDirectories(served);
+        var address = TestCluster.address(ProcessHandle.current().pid());
+        for (var id : ids) {
+            var node = new TestNode(id, name, root.resolve(id.value()));
+            node.configure(Files.readString(file(id + ".conf")).replace("127.0.0.1", address));
+            Files.copy(file("cluster.key"), node.keyFile());
+            Files.setPosixFilePermissions(node.keyFile(), PosixFilePermissions.fromString("rw-------"));
+            Debian.must(List.of("cp", "-r", released + "/scripts", node.home().toString()));
+            for (var script : List.of("restore", "remove", "quickCheck")) {
+                Debian.must(List.of("chmod", "+x", node.home() + "/scripts/hello/" + script));
+            }
+            Files.copy(released.resolve("keeper-0.1.0.jar"), node.home().resolve("plugins/keeper-0.1.0.jar"));
+            nodes.add(node);
+        }
+    }
+
+    Path file(String name) {
+        return files.resolve(name);
+    }
+
+    Path served() {
+        return served;
+    }
+
+    List<TestNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    TestNode first() {
+        return nodes.getFirst();
+    }
+
+    /** Gives each node its stored state directory. The rest of the archive stays in the root. */
+    void unpackState() throws IOException, InterruptedException {
+        Debian.must(List.of("tar", "xzf", file("state.tar.gz").toString(), "--no-same-owner", "-C", root.toString()));
+        for (var node : nodes) {
+            Files.move(root.resolve(node.id().value().replace("node-", "state-")), node.stateDir());
+        }
+    }
+
+    void start() throws IOException {
+        for (var node : nodes) {
+            node.start();
+        }
+        eventually().until(() -> {
+            var members = first().snapshot().state().nodes().values();
+            return members.size() == nodes.size()
+                    && members.stream().allMatch(node -> node.presence() == MembershipState.JOINED);
+        });
+    }
+
+    void awaitKits(String... kits) {
+        for (var node : nodes) {
+            eventually()
+                    .until(() -> node.ark("kit", "list")
+                            .lines()
+                            .map(line -> line.split(" ", 2)[0])
+                            .toList()
+                            .containsAll(List.of(kits)));
+        }
+    }
+
+    void awaitInService(String... tags) {
+        eventually().untilAsserted(() -> {
+            var inService = new ArrayList<String>();
+            for (var resource : json("resource list").path("resources")) {
+                if (resource.path("state").asString().equals("ISP")) {
+                    inService.add(resource.path("tag").asString());
+                }
+            }
+            assertThat(inService).contains(tags);
+        });
+    }
+
+    /** What this build prints. */
+    JsonNode json(String command) {
+        return JsonMapper.shared().readTree(first().ark((command + " -o json").split(" ", -1)));
+    }
+
+    /** What the release printed. */
+    JsonNode releasedJson(String name) throws IOException {
+        return JsonMapper.shared().readTree(Files.readString(file("json/" + name + ".json")));
+    }
+
+    /** @param commands by the name of the file, for those whose name is not the command with hyphens for spaces */
+    void assertJsonKeepsItsFields(Map<String, String> commands) throws IOException {
+        try (var printed = Files.list(file("json"))) {
+            for (var file : printed.sorted().toList()) {
+                var name = String.valueOf(file.getFileName()).replace(".json", "");
+                var before = releasedJson(name);
+                var after = json(commands.getOrDefault(name, name.replace('-', ' ')));
+                var missing = new ArrayList<String>();
+                compare(name, before, after, missing);
+                assertThat(missing).as("%s: %s", name, after).isEmpty();
+                assertThat(after.path("format").asString())
+                        .isEqualTo(before.path("format").asString());
+            }
+        }
+    }
+
+    /** Collects the fields of {@code before} that {@code after} lacks or has with another type. */
+    private static void compare(String path, JsonNode before, JsonNode after, List<String> missing) {
+        if (before.getNodeType() != after.getNodeType()) {
+            missing.add(path + ": " + before.getNodeType() + " became " + after.getNodeType());
+        } else if (before.isArray() && !before.isEmpty() && !after.isEmpty()) {
+            compare(path + "[0]", before.get(0), after.get(0), missing);
+        } else if (before.isObject()) {
+            before.propertyStream()
+                    .forEach(field -> compare(
+                            path + "." + field.getKey(), field.getValue(), after.path(field.getKey()), missing));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        nodes.forEach(TestNode::endAll);
+        eventually().until(() -> nodes.stream().allMatch(TestNode::isGone));
+        deleteServed();
+    }
+
+    private void deleteServed() throws IOException {
+        if (Files.exists(served)) {
+            try (var found = Files.walk(served)) {
+                for (var file : found.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.genericark.testbed;
+
+import static io.genericark.testbed.TestCluster.A;
+import static io.genericark.testbed.TestCluster.B;
+import static io.genericark.testbed.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What users of release 0.2.0 have goes on working: two state directories and a store, with history and audit; a file of commands, an
+ * exported definition and a backup; and programs that read the JSON output. The load of other tests would exceed their cluster's timing.
+ */
+@Tag("alone")
+class ReleasedWithStoreIT {
+    private static final Map<String, String> COMMANDS = Map.of(
+            "switchover-app-to-node-a-plan", "switchover app --to node-a --plan",
+            "simulate-lose-node-b", "simulate lose node-b",
+            "report", "report --month 2026-12");
+
+    @TempDir
+    Path root;
+
+    @Test
+    void theStateAndTheStoreOpenWholeWithHistoryAndAudit() throws Exception {
+        try (var cluster = cluster()) {
+            cluster.unpackState();
+            Debian.must(List.of("cp", "-r", root + "/store/.", cluster.served() + "/store"));
+
+            cluster.start();
+
+            cluster.awaitInService("app", "memo", "kept");
+            assertHasTheDefinition(cluster);
+            assertKeepsEntries(cluster, "history", "/history/operations");
+            assertKeepsEntries(cluster, "audit", "/audit/requests");
+            eventually()
+                    .untilAsserted(() -> assertThat(cluster.json("quorum status")
+                                    .at("/voting/reached")
+                                    .asInt())
+                            .isEqualTo(3));
+            assertThat(cluster.first().ark("switchover", "app", "--to", "node-b", "--yes"))
+                    .contains("node-b");
+            cluster.assertJsonKeepsItsFields(COMMANDS);
+
+            cluster.nodes().getLast().powerOff();
+            eventually()
+                    .untilAsserted(() -> assertThat(app(cluster))
+                            .as("node-a takes over with the vote of the store")
+                            .isEqualTo("ISP on node-a"));
+        }
+    }
+
+    @Test
+    void theCommandsMakeTheSameDefinition() throws Exception {
+        try (var cluster = cluster()) {
+            startEmpty(cluster);
+
+            cluster.first().arkFile(cluster.file("commands.ark"));
+
+            cluster.awaitInService("app", "memo", "kept", "sign");
+            assertHasTheDefinition(cluster);
+            assertThat(app(cluster)).isEqualTo("ISP on node-b");
+        }
+    }
+
+    @Test
+    void theExportedDefinitionIsApplied() throws Exception {
+        assertMakesTheDefinition("apply", "export.ark");
+    }
+
+    @Test
+    void theBackupIsRestored() throws Exception {
+        assertMakesTheDefinition("restore", "cluster.backup");
+    }
+
+    private void assertMakesTheDefinition(String command, String file) throws Exception {
+        try (var cluster = cluster()) {
+            startEmpty(cluster);
+
+            cluster.first()
+                    .arkFile(Files.writeString(
+                            root.resolve("commands"),
+                            "cluster %s '%s' --yes\n".formatted(command, cluster.file(file))));
+
+            cluster.awaitInService("app", "memo", "kept");
+            assertHasTheDefinition(cluster);
+        }
+    }
+
+    private ReleasedCluster cluster() throws Exception {
+        var cluster = new ReleasedCluster("0.2.0", "released-2", List.of(A, B), root);
+        var store = Files.createDirectory(cluster.served().resolve("store"));
+        for (var node : cluster.nodes()) {
+            node.configureToo("ark.store = \"" + store + "\"");
+        }
+        return cluster;
+    }
+
+    private static void startEmpty(ReleasedCluster cluster) throws IOException {
+        cluster.start();
+        cluster.awaitKits("hello", "keeper", "mark", "note");
+    }
+
+    /** Each node exports what the release exported. */
+    private static void assertHasTheDefinition(ReleasedCluster cluster) throws IOException {
+        var exported = commands(Files.readString(cluster.file("export.ark")));
+        for (var node : cluster.nodes()) {
+            eventually()
+                    .untilAsserted(() ->
+                            assertThat(commands(node.ark("cluster", "export"))).isEqualTo(exported));
+        }
+    }
+
+    /** One command a line, without comments. */
+    private static List<String> commands(String definition) {
+        return definition
+                .replaceAll(" *\\\\\n *", " ")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
+    }
+
+    /** Every entry that the release listed is still listed, with the same value in each of its fields. */
+    private static void assertKeepsEntries(ReleasedCluster cluster, String command, String list) throws IOException {
+        var now = cluster.json(command + " --count 1000").at(list).valueStream().toList();
+        assertThat(cluster.releasedJson(command).at(list).valueStream().toList())
+                .isNotEmpty()
+                .allSatisfy(before -> assertThat(now).anyMatch(after -> hasFieldsOf(before, after)));
+    }
+
+    private static boolean hasFieldsOf(JsonNode before, JsonNode after) {
+        return before.propertyStream().allMatch(field -> field.getValue().equals(after.path(field.getKey())));
+    }
+
+    private static String app(ReleasedCluster cluster) {
+        return cluster.json("resource list")
+                .path("resources")
+                .valueStream()
+                .filter(resource -> resource.path("tag").asString().equals("app"))
+                .map(app ->
+                        app.path("state").asString() + " on " + app.path("on").asString())
+                .findFirst()
+                .orElseThrow();
+    }
+}
