@@ -4,6 +4,7 @@ import static io.genericark.testing.Prerequisites.require;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,14 +12,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
 /**
  * The agent of an earlier commit, compiled from the history of this checkout with the libraries of the present distribution. A test that
  * needs it is skipped where the history is missing. Stateless.
  */
 final class EarlierBuild {
-    private static final List<String> MODULES = List.of("core", "plugin-api", "runtime");
-    private static final String OWN_JARS = "-0.3.0-SNAPSHOT.jar";
+    private static final List<String> MODULES = List.of("core", "plugin-api", "runtime", "runtime/ratis-atomic-file");
+
+    /** What every build called itself until release 0.2.0. */
+    static final String VERSION = "0.1.0-SNAPSHOT";
+
     private static final int LIMIT_SECONDS = 300;
 
     private EarlierBuild() {}
@@ -31,14 +36,16 @@ final class EarlierBuild {
         require(history.ok(), "this checkout has no commit " + commit);
         var archive = directory.resolve("earlier.tar");
         var git = new ArrayList<>(List.of("git", "-C", root.toString(), "archive", "-o", archive.toString(), commit));
-        MODULES.forEach(module -> git.add(module + "/src/main"));
+        var present = new ArrayList<>(List.of("git", "-C", root.toString(), "ls-tree", "--name-only", commit));
+        MODULES.forEach(module -> present.add(module + "/src/main"));
+        git.addAll(Debian.must(present).lines().toList());
         Debian.must(git);
         Debian.must(List.of("tar", "-xf", archive.toString(), "-C", directory.toString()));
         var libraries = libraries();
         var classes = Files.createDirectories(directory.resolve("classes"));
         compile(directory, libraries, classes);
         return Stream.concat(
-                        Stream.of(classes.toString()),
+                        Stream.of(pack(directory, classes).toString()),
                         MODULES.stream()
                                 .map(module -> directory.resolve(module + "/src/main/resources"))
                                 .filter(Files::isDirectory)
@@ -52,15 +59,36 @@ final class EarlierBuild {
         if (distribution.isEmpty()) {
             return Stream.of(Objects.requireNonNull(System.getProperty("java.class.path"))
                             .split(":", -1))
-                    .filter(entry -> entry.endsWith(".jar") && !entry.endsWith(OWN_JARS))
+                    .filter(EarlierBuild::isLibrary)
                     .collect(Collectors.joining(":"));
         }
         try (var jars = Files.list(distribution.get().resolve("lib"))) {
             return jars.map(Path::toString)
-                    .filter(jar -> !jar.endsWith(OWN_JARS))
+                    .filter(EarlierBuild::isLibrary)
                     .sorted()
                     .collect(Collectors.joining(":"));
         }
+    }
+
+    private static boolean isLibrary(String file) {
+        if (!file.endsWith(".jar")) {
+            return false;
+        }
+        try (var jar = new ZipFile(file)) {
+            return jar.stream().noneMatch(entry -> entry.getName().startsWith("META-INF/maven/io.genericark/"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A node reads its version from the manifest of its jar. */
+    private static Path pack(Path directory, Path classes) throws IOException, InterruptedException {
+        var jar = directory.resolve("earlier.jar");
+        var manifest = Files.writeString(directory.resolve("manifest"), "Implementation-Version: " + VERSION + "\n");
+        var tool = Path.of(Objects.requireNonNull(System.getProperty("java.home")), "bin", "jar");
+        Debian.must(
+                List.of(tool.toString(), "cfm", jar.toString(), manifest.toString(), "-C", classes.toString(), "."));
+        return jar;
     }
 
     private static void compile(Path directory, String libraries, Path classes)

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingUpgradeIT {
     /** The oldest version that takes part in a rolling upgrade. */
     private static final String OLDEST = "92cf349d";
+
+    private static final String RELEASE_0_2_0 = "3deca429";
 
     @TempDir
     private Path directory;
@@ -51,6 +54,36 @@ class RollingUpgradeIT {
             assertThat(cluster.node(C).ark("cluster", "set", "timing", "lease=5s"))
                     .contains("lease = 5000 ms");
             assertThat(cluster.node(C).ark("status")).doesNotContain("upgrade");
+            cluster.assertOneOwnerAtATime();
+        }
+    }
+
+    @Test
+    @Tag("safety")
+    void nodesOfTheLastReleaseShareAClusterWithThisBuildAndEachShowsTheVersionOfTheOther() throws Exception {
+        var released = Optional.of(
+                EarlierBuild.classPath(RELEASE_0_2_0, Files.createDirectories(directory.resolve("earlier"))));
+        try (var cluster = new TestCluster(directory.resolve("cluster"))) {
+            cluster.nodes().forEach(node -> node.run(released));
+            cluster.heal();
+
+            restart(cluster, B, Optional.empty());
+            var present = cluster.node(B).look().report().version();
+            assertThat(present).isNotEqualTo(EarlierBuild.VERSION);
+            for (var node : cluster.nodes()) {
+                eventually()
+                        .untilAsserted(() -> assertThat(node.ark("status"))
+                                .containsPattern("node-a .* " + Pattern.quote(EarlierBuild.VERSION))
+                                .containsPattern("node-b .* " + Pattern.quote(present)));
+            }
+            assertThat(cluster.words()).isEmpty();
+
+            restart(cluster, A, Optional.empty());
+            cluster.awaitInService(B);
+            restart(cluster, A, released);
+            restart(cluster, B, Optional.empty());
+            cluster.awaitInService(A);
+            assertThat(cluster.words()).containsExactly("stop node-a", "start node-b", "stop node-b", "start node-a");
             cluster.assertOneOwnerAtATime();
         }
     }
