@@ -13,7 +13,6 @@
   <description>The contract that recovery kits are compiled against.</description>
 
   <properties>
-    <api.baseline>${project.basedir}/baseline/plugin-api.jar</api.baseline>
     <api.tests.skip>false</api.tests.skip>
   </properties>
 
@@ -61,25 +60,34 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Binary compatibility with the release whose jar is kept there; docs/internals/adr/0001-build-and-jvm.md says how. -->
+      <!-- Binary compatibility with each release; baseline/ keeps their jars; docs/internals/adr/0001-build-and-jvm.md says how. -->
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
         <version>0.26.2</version>
         <executions>
           <execution>
+            <id>release-0.1.0</id>
             <phase>verify</phase>
             <goals>
               <goal>cmp</goal>
             </goals>
+            <configuration>
+              <oldVersion><file><path>${project.basedir}/baseline/plugin-api-0.1.0.jar</path></file></oldVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <id>release-0.2.0</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>cmp</goal>
+            </goals>
+            <configuration>
+              <oldVersion><file><path>${project.basedir}/baseline/plugin-api-0.2.0.jar</path></file></oldVersion>
+            </configuration>
           </execution>
         </executions>
         <configuration>
-          <oldVersion>
-            <file>
-              <path>${api.baseline}</path>
-            </file>
-          </oldVersion>
           <newVersion>
             <file>
               <path>${project.build.directory}/${project.build.finalName}.jar</path>

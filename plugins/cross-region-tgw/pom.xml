@@ -33,8 +33,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>cross-region-tgw</Plugin-Id>
-              <Plugin-Version>0.1.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.1.0 &amp; &lt;0.2.0</Plugin-Requires>
+              <Plugin-Version>0.3.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.3.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>VIP across regions by transit gateways</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

@@ -30,8 +30,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>ec2-fencing</Plugin-Id>
-              <Plugin-Version>0.1.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.1.0 &amp; &lt;0.2.0</Plugin-Requires>
+              <Plugin-Version>0.3.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.3.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>Shuts lost EC2 instances down</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

@@ -31,8 +31,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>ec2-routetable</Plugin-Id>
-              <Plugin-Version>0.1.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.1.0 &amp; &lt;0.2.0</Plugin-Requires>
+              <Plugin-Version>0.3.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.3.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>VIP by VPC route tables</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

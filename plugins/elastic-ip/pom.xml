@@ -31,8 +31,8 @@
           <archive>
             <manifestEntries>
               <Plugin-Id>elastic-ip</Plugin-Id>
-              <Plugin-Version>0.1.0</Plugin-Version>
-              <Plugin-Requires>&gt;=0.1.0 &amp; &lt;0.2.0</Plugin-Requires>
+              <Plugin-Version>0.3.0</Plugin-Version>
+              <Plugin-Requires>&gt;=0.3.0 &amp; &lt;1.0.0</Plugin-Requires>
               <Plugin-Description>An Elastic IP at the active node</Plugin-Description>
               <Plugin-Provider>Generic ARK</Plugin-Provider>
             </manifestEntries>

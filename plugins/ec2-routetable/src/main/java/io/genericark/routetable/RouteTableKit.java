@@ -40,7 +40,7 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "ec2-routetable",
-            "0.1.0",
+            "0.3.0",
             "Routes VIPs to this node, using the route tables of a VPC.",
             RouteTableSettings.SPECS,
             TIMEOUTS);

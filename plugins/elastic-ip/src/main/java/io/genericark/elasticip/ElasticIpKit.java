@@ -30,7 +30,7 @@ public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipCha
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "elastic-ip",
-            "0.1.0",
+            "0.3.0",
             "Associates an Elastic IP with this node's network interface.",
             EipSettings.SPECS,
             TIMEOUTS);

@@ -26,7 +26,7 @@ public final class PrivateIpKit extends ReconcilingKit<ObservedInterface, Addres
 
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "private-ip",
-            "0.1.0",
+            "0.3.0",
             "Moves a secondary private address to this node's network interface, within one subnet.",
             PrivateIpSettings.SPECS,
             new ActionTimeouts(

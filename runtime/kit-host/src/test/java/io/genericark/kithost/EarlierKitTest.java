@@ -3,11 +3,14 @@ package io.genericark.kithost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Ability;
+import io.genericark.api.DataCheck;
+import io.genericark.api.Preflight;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +58,29 @@ class EarlierKitTest {
             assertThat(run(host, KitAction.REMOVE).outcome()).isEqualTo(Outcome.OK);
             assertThat(run(host, KitAction.QUICK_CHECK).reason()).isEqualTo("no file");
             assertThat(run(host, KitAction.RECOVER).outcome()).isEqualTo(Outcome.OK);
+        }
+    }
+
+    /** {@code second-kit.jar} uses what plugin-api 0.2.0 added, and requires {@code >=0.1.0 & <0.2.0} as the kits of that release did. */
+    @Test
+    void aKitThatWasCompiledAgainstTheSecondReleaseKeepsWorking() throws Exception {
+        var plugins = Files.createDirectories(directory.resolve("plugins"));
+        try (var jar = Objects.requireNonNull(EarlierKitTest.class.getResourceAsStream("second-kit.jar"))) {
+            Files.copy(jar, plugins.resolve("second-kit.jar"));
+        }
+        try (var host = new HostUnderTest(directory)) {
+            assertThat(host.ready().refused()).isEmpty();
+
+            assertThat(host.run("second", KitAction.RESTORE, "s").outcome()).isEqualTo(Outcome.OK);
+            assertThat(host.run("second", KitAction.QUICK_CHECK, "s").reason()).isEqualTo("no answer");
+            assertThat(host.run("second", KitAction.RECOVER, "s").reason()).contains("not started");
+            assertThat(host.run("second", KitAction.FENCE, "s").outcome()).isEqualTo(Outcome.OK);
+            assertThat(host.run("second", KitAction.DATA_CHECK, "s").copies())
+                    .containsExactly(new DataCheck.Copy("node-b", DataCheck.State.OUTDATED, "behind", "wait"));
+            for (var action : List.of(KitAction.STANDBY_CHECK, KitAction.FENCE_CHECK, KitAction.DEEP_PREFLIGHT)) {
+                assertThat(host.run("second", action, "s").findings())
+                        .containsExactly(new Preflight.Finding(Preflight.Severity.UNKNOWN, action.word(), "", ""));
+            }
         }
     }
 

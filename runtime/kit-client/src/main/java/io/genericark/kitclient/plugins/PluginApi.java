@@ -1,9 +1,14 @@
 package io.genericark.kitclient.plugins;
 
+import java.util.List;
+
 /** The plugin-api that this runtime offers to jars. */
 public final class PluginApi {
-    /** The version of plugin-api, compared with a jar's Plugin-Requires. */
-    public static final String VERSION = "0.1.0";
+    /** The version of the product, without {@code -SNAPSHOT}. */
+    public static final String VERSION = "0.3.0";
+
+    /** The versions that this one is compatible with. A jar loads if its Plugin-Requires accepts one of them. */
+    public static final List<String> COMPATIBLE_VERSIONS = List.of("0.1.0", "0.2.0", VERSION);
 
     private PluginApi() {}
 }

@@ -15,6 +15,7 @@ import org.pf4j.PluginClassLoader;
 import org.pf4j.PluginDescriptor;
 import org.pf4j.PluginDescriptorFinder;
 import org.pf4j.PluginLoader;
+import org.pf4j.PluginWrapper;
 import org.pf4j.PropertiesPluginDescriptorFinder;
 
 /** PF4J with {@link KitClassLoader}, for jars and unpacked zips. */
@@ -22,7 +23,15 @@ final class KitPlugins extends JarPluginManager {
 
     KitPlugins(Path directory) {
         super(directory);
-        setSystemVersion(PluginApi.VERSION);
+    }
+
+    /** As in PF4J, a version without an operator is the lowest one that the jar accepts. */
+    @Override
+    protected boolean isPluginValid(PluginWrapper plugin) {
+        String requires = plugin.getDescriptor().getRequires().strip();
+        String range = requires.matches("\\d+\\.\\d+\\.\\d+") ? ">=" + requires : requires;
+        return PluginApi.COMPATIBLE_VERSIONS.stream()
+                .anyMatch(version -> getVersionManager().checkVersionConstraint(version, range));
     }
 
     /** Reads the description of a jar or unpacked zip without loading it. */
