@@ -122,6 +122,26 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>build-id</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/build-id</executable>
+              <arguments>
+                <argument>${ark.dist}</argument>
+                <argument>${project.version}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- maven/ is a Maven repository with plugin-api, to which the projects of "ark kit new" refer. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
