@@ -50,7 +50,7 @@ def spread(found: list[float]) -> str:
 
 
 def main(work: pathlib.Path) -> int:
-    correct = True
+    correct, judged = True, False
     print(f"{'min / median / max (number)':44} {SYSTEMS[0]:26} {SYSTEMS[1]:26} ratio of medians")
     for title, test, column in FIGURES:
         ours, theirs = (list(values(work, system, test, column)) for system in SYSTEMS)
@@ -59,10 +59,12 @@ def main(work: pathlib.Path) -> int:
         comparable = ours and theirs and statistics.median(theirs) > 0 and column != "load"
         ratio = f"{statistics.median(ours) / statistics.median(theirs):.2f}" if comparable else ""
         print(f"{title:44} {spread(ours):26} {spread(theirs):26} {ratio}")
+        judged = judged or bool(ours and column in OVERLAPS)
         if math.inf in ours or (column in OVERLAPS and any(ours)):
             correct = False
     good = "a successor in every trial, and never two holders after a crash or a partition"
-    print("ark:", good if correct else "NO successor, or TWO holders")
+    if judged or not correct:
+        print("ark:", good if correct else "NO successor, or TWO holders")
     return 0 if correct else 1
 
 
