@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.authoring.template.ApiRepository;
 import io.genericark.demo.cluster.Installation;
-import io.genericark.kithost.jar.JarKits;
+import io.genericark.kitclient.plugins.PluginApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class DistributionIT {
         var dist = TestNode.distribution().orElseThrow();
         var version = new ApiRepository(dist.resolve("maven")).version().orElseThrow();
 
-        assertThat(JarKits.API_VERSION).isEqualTo(version.replace("-SNAPSHOT", ""));
+        assertThat(PluginApi.VERSION).isEqualTo(version.replace("-SNAPSHOT", ""));
         var versions = new ArrayList<String>();
         try (var kits = Files.newDirectoryStream(dist.resolve("plugins"), "*-" + version + ".jar")) {
             for (var file : kits) {
@@ -45,7 +45,7 @@ class DistributionIT {
                 }
             }
         }
-        assertThat(versions).containsOnly(JarKits.API_VERSION);
+        assertThat(versions).containsOnly(PluginApi.VERSION);
     }
 
     @Test

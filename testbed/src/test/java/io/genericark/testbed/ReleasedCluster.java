@@ -3,8 +3,8 @@ package io.genericark.testbed;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.core.MembershipState;
 import io.genericark.core.NodeId;
+import io.genericark.core.state.MembershipState;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -113,7 +113,9 @@ final class ReleasedCluster implements AutoCloseable {
 
     /** What this build prints. */
     JsonNode json(String command) {
-        return JsonMapper.shared().readTree(first().ark((command + " -o json").split(" ", -1)));
+        var printed = first().ark((command + " -o json").split(" ", -1));
+        assertThat(printed).as(command).startsWith("{");
+        return JsonMapper.shared().readTree(printed.lines().findFirst().orElseThrow()); // messages follow
     }
 
     /** What the release printed. */
@@ -123,18 +125,18 @@ final class ReleasedCluster implements AutoCloseable {
 
     /** @param commands by the name of the file, for those whose name is not the command with hyphens for spaces */
     void assertJsonKeepsItsFields(Map<String, String> commands) throws IOException {
+        var missing = new ArrayList<String>();
         try (var printed = Files.list(file("json"))) {
             for (var file : printed.sorted().toList()) {
                 var name = String.valueOf(file.getFileName()).replace(".json", "");
                 var before = releasedJson(name);
                 var after = json(commands.getOrDefault(name, name.replace('-', ' ')));
-                var missing = new ArrayList<String>();
                 compare(name, before, after, missing);
-                assertThat(missing).as("%s: %s", name, after).isEmpty();
                 assertThat(after.path("format").asString())
                         .isEqualTo(before.path("format").asString());
             }
         }
+        assertThat(missing).isEmpty();
     }
 
     /** Collects the fields of {@code before} that {@code after} lacks or has with another type. */

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 class ReleasedWithStoreIT {
     private static final Map<String, String> COMMANDS = Map.of(
             "switchover-app-to-node-a-plan", "switchover app --to node-a --plan",
-            "simulate-lose-node-b", "simulate lose node-b",
+            "config-timing-advise", "config timing --advise",
             "report", "report --month 2026-12");
 
     @TempDir
