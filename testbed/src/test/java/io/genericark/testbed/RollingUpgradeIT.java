@@ -68,7 +68,7 @@ class RollingUpgradeIT {
             cluster.heal();
 
             restart(cluster, B, Optional.empty());
-            var present = cluster.node(B).look().node().version();
+            var present = cluster.node(B).snapshot().node().version();
             assertThat(present).isNotEqualTo(EarlierBuild.VERSION);
             for (var node : cluster.nodes()) {
                 eventually()
