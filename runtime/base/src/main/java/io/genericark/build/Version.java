@@ -1,10 +1,9 @@
 package io.genericark.build;
 
+import io.genericark.process.ClassPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** The version of this runtime. */
 public final class Version {
@@ -22,25 +21,13 @@ public final class Version {
         if (number == null) {
             return "development";
         }
-        var buildId = jar().resolveSibling("build-id");
+        var buildId = ClassPath.entryOf(Version.class).resolveSibling("build-id");
         try {
             return Files.exists(buildId)
                     ? number + "+" + Files.readString(buildId).strip()
                     : number;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + buildId, e);
-        }
-    }
-
-    private static Path jar() {
-        try {
-            return Path.of(Version.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.genericark.process;
 
 import java.io.File;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.Objects;
 
 /**
@@ -18,5 +20,16 @@ public final class ClassPath {
         String own = Objects.requireNonNull(System.getProperty("java.class.path"), "java.class.path");
         String scriptJars = Objects.requireNonNullElse(System.getProperty(SCRIPT_JARS), "");
         return scriptJars.isEmpty() ? own : own + File.pathSeparator + scriptJars;
+    }
+
+    /**
+     * The jar or directory that has a class. Not by its code source: for a class from a class-data archive, that is where the jar was when
+     * the package was built, or nothing.
+     */
+    public static Path entryOf(Class<?> type) {
+        String name = "/" + type.getName().replace('.', '/') + ".class";
+        String url = Objects.requireNonNull(type.getResource(name), name).toString();
+        String entry = url.substring(0, url.length() - name.length()).replaceFirst("^jar:(.*)!$", "$1");
+        return Path.of(URI.create(entry));
     }
 }

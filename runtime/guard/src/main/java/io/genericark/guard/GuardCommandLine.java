@@ -2,8 +2,8 @@ package io.genericark.guard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.genericark.process.ClassArchives;
+import io.genericark.process.ClassPath;
 import java.io.File;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,21 +61,11 @@ final class GuardCommandLine {
      * because the guard runs in {@code /}, so that it keeps no file system busy.
      */
     private static String classPath() {
-        return Stream.of(GuardMain.class, JsonMapper.class, JsonParser.class, JsonInclude.class)
-                .map(GuardCommandLine::home)
+        return Stream.of(GuardMain.class, ClassPath.class, JsonMapper.class, JsonParser.class, JsonInclude.class)
+                .map(ClassPath::entryOf)
+                .map(Path::toString)
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    /**
-     * The jar or directory that has a class. Not by its code source: for a class from a class-data archive, that is where the jar was when
-     * the package was built, or nothing.
-     */
-    private static String home(Class<?> type) {
-        String name = "/" + type.getName().replace('.', '/') + ".class";
-        String url = Objects.requireNonNull(type.getResource(name), name).toString();
-        String entry = url.substring(0, url.length() - name.length()).replaceFirst("^jar:(.*)!$", "$1");
-        return Path.of(URI.create(entry)).toString();
     }
 
     private static String property(String name) {
