@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +64,7 @@ class TerraformApplyIT {
 
     @Test
     void aClusterOfTheLastReleaseUpgradesInPlaceAndKeepsItsBackupTags() throws Exception {
-        var root = System.getProperty("ark.root", "..");
+        var root = Objects.requireNonNull(System.getProperty("ark.root"));
         require(
                 Debian.run(60, List.of("git", "-C", root, "cat-file", "-e", RELEASE_0_2_0))
                         .ok(),
