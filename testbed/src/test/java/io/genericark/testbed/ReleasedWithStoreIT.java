@@ -24,6 +24,7 @@ class ReleasedWithStoreIT {
     private static final Map<String, String> COMMANDS = Map.of(
             "switchover-app-to-node-a-plan", "switchover app --to node-a --plan",
             "config-timing-advise", "config timing --advise",
+            "simulate-lose-node-b", "simulate lose node-b",
             "report", "report --month 2026-12");
 
     @TempDir
