@@ -34,12 +34,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.ec2.model.AddPrefixListEntry;
 
 /** Walks from on premises, through security groups and through network ACLs, on what the kit reads from aws-sim. */
+@Tag("ci")
 final class AccessTest extends KitOnSampleNet {
     private static final String OUTSIDE = "192.168.0.0/16";
     private static final String ANY = "0.0.0.0/0";

@@ -11,10 +11,12 @@ import io.genericark.aws.standin.SimUnderTest;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
 /** What every kit promises, on aws-sim with three regions. */
+@Tag("ci")
 final class CrossRegionRecoveryTest extends RecoveryKitContract {
 
     private static final int NO_LIMIT = 1_000_000;

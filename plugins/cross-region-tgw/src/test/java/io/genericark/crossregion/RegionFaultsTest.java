@@ -19,11 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What goes wrong in regions, tables and calls while VIPs move between them. */
+@Tag("ci")
 final class RegionFaultsTest extends KitOnSampleNet {
 
     /** From A to B: the tables of both, and that of C's gateway. */

@@ -9,7 +9,9 @@ import io.genericark.aws.standin.FaultsContract;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 final class WayToAwsTest extends FaultsContract {
 
     private @Nullable SampleNet net;

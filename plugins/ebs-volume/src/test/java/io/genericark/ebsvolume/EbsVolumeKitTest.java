@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kit on instance a; b is the other node. */
+@Tag("ci")
 final class EbsVolumeKitTest {
 
     private static final String ATTACH = "AttachVolume";

@@ -25,10 +25,12 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** The contract on aws-sim, and what only aws-sim can show: accounts, answers of several pages, interfaces by name, packets. */
+@Tag("ci")
 final class RouteTableReachOnAwsSimTest extends RouteTableReachContract {
 
     private static final String OWNER = "arn:aws:iam::222222222222:role/tables";

@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
+@Tag("ci")
 final class ElasticIpFaultsTest extends FaultsContract {
 
     private @Nullable SampleAddress eip;

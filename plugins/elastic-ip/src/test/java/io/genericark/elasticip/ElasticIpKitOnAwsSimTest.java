@@ -16,10 +16,12 @@ import io.genericark.awssim.faults.Fault;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The contract on aws-sim, and what only aws-sim can show: calls under way, private addresses, and the world around. */
+@Tag("ci")
 final class ElasticIpKitOnAwsSimTest extends ElasticIpKitContract {
 
     private static final Duration LONG = Duration.ofMinutes(2);

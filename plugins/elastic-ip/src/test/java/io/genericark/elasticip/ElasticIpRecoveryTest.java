@@ -11,11 +11,13 @@ import io.genericark.aws.standin.SimUnderTest;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** What every kit promises, on aws-sim. */
+@Tag("ci")
 final class ElasticIpRecoveryTest extends RecoveryKitContract {
 
     @AutoClose

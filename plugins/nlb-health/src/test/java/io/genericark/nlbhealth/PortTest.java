@@ -38,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is answered, how, and for how long. */
+@Tag("ci")
 class PortTest {
 
     private final NlbHealthKit kit = with(time -> {});

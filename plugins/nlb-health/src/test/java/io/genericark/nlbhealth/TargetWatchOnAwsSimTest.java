@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.elasticloadbalancingv2.model.TargetHealthDescription;
 
 /** The contract on aws-sim, and what only its probes can show: that the load balancer follows the resource. */
+@Tag("ci")
 final class TargetWatchOnAwsSimTest extends TargetWatchContract {
 
     private static final Duration LONG = Duration.ofMinutes(1);

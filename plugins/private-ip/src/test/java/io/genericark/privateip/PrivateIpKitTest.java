@@ -20,6 +20,7 @@ import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.world.SimInstance;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
+@Tag("ci")
 final class PrivateIpKitTest {
 
     private static final String KIT_KEY = "AKIAKIT";

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.route53.model.RRType;
 
 /** The contract on aws-sim, and what only aws-sim can show: conditions that fail, and calls under way. */
+@Tag("ci")
 final class Route53KitOnAwsSimTest extends Route53KitContract {
 
     private static final Duration LONG = Duration.ofMinutes(2);

@@ -10,12 +10,14 @@ import io.genericark.aws.standin.SimUnderTest;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.RRType;
 
 /** What every kit promises, on aws-sim. */
+@Tag("ci")
 final class Route53RecoveryTest extends RecoveryKitContract {
 
     private static final int NO_LIMIT = 1_000_000;
