@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jline.terminal.impl.DumbTerminal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class InterviewTest {
     }
 
     @Test
+    @Tag("ci")
     void theEndOfInputStopsAndEnterIsTheDefault() throws IOException {
         var in = new ByteArrayInputStream("\n lab \n".getBytes(StandardCharsets.UTF_8));
         try (var questions = new TerminalQuestions(
