@@ -82,6 +82,17 @@ public record NodeSettings(
      * node with the same names elsewhere on this machine, whose guard would otherwise kill this node's processes.
      */
     public String marker() {
-        return cluster + "/" + self + "@" + stateDir.toAbsolutePath().normalize();
+        return markerPrefix() + stateDir.toAbsolutePath().normalize();
+    }
+
+    /** The state directory that a marker of this node names; empty for the marker of another node. */
+    public Optional<Path> stateDirIn(String marker) {
+        return marker.startsWith(markerPrefix())
+                ? Optional.of(Path.of(marker.substring(markerPrefix().length())))
+                : Optional.empty();
+    }
+
+    private String markerPrefix() {
+        return cluster + "/" + self + "@";
     }
 }

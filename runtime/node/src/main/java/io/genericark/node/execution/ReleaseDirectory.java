@@ -20,22 +20,31 @@ final class ReleaseDirectory {
     private ReleaseDirectory() {}
 
     static Path of(NodeSettings settings) {
+        return in(settings.stateDir());
+    }
+
+    static Path in(Path stateDir) {
         try {
-            return all(settings).resolve(Files.readString(BOOT).strip());
+            return all(stateDir).resolve(Files.readString(BOOT).strip());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the boot id of this machine: " + e, e);
         }
     }
 
-    private static Path all(NodeSettings settings) {
-        return settings.stateDir().resolve("release");
+    private static Path all(Path stateDir) {
+        return stateDir.resolve("release");
     }
 
-    /** Moves steps that an older version left in the run directory, and removes those of earlier boots. */
+    /**
+     * Moves steps that an older version left in the run directory, and removes those of earlier boots.
+     *
+     * @throws IOException also when the state directory has changed under running resources
+     */
     static void prepare(NodeSettings settings) throws IOException {
         Path now = of(settings);
         new ReleaseFiles(now).adopt(settings.runDir().resolve("letgo"));
-        try (var boots = Files.list(all(settings))) {
+        PreviousMarker.replace(settings);
+        try (var boots = Files.list(all(settings.stateDir()))) {
             for (Path boot : boots.filter(each -> !each.equals(now)).toList()) {
                 delete(boot);
             }
