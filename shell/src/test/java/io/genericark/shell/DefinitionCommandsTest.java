@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -282,6 +283,37 @@ class DefinitionCommandsTest {
         cluster.loseQuorum();
         assertThat(ark("cluster", "apply", file.toString()).code()).isEqualTo(Exit.REFUSED.code());
         assertThat(ark("cluster", "export").err()).contains("NO QUORUM");
+    }
+
+    @Test
+    void withoutQuorumExportAndBackupFail() {
+        cluster.loseQuorum();
+        var file = dir.resolve("demo.backup");
+        for (var ran : List.of(
+                ark("cluster", "export"),
+                ark("cluster", "export", "-o", "json"),
+                ark("cluster", "backup", file.toString()))) {
+            assertThat(ran.code()).isEqualTo(Exit.REFUSED.code());
+            assertThat(ran.out()).isEmpty();
+            assertThat(ran.err()).contains("NO QUORUM", "--stale");
+        }
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void whatANodeWithoutQuorumKnowsIsWrittenOnRequestButIsNoSuccess() {
+        define();
+        var current = ark("cluster", "export");
+        assertThat(ark("cluster", "export", "--stale")).isEqualTo(current);
+        cluster.loseQuorum();
+
+        var exported = ark("cluster", "export", "--stale");
+        assertThat(exported.code()).isEqualTo(Exit.DEGRADED.code());
+        assertThat(exported.out()).isEqualTo(current.out());
+        assertThat(exported.err()).contains("may be incomplete");
+        var file = dir.resolve("demo.backup");
+        assertThat(ark("cluster", "backup", file.toString(), "--stale").code()).isEqualTo(Exit.DEGRADED.code());
+        assertThat(file).isNotEmptyFile();
     }
 
     // ---- single resources -----------------------------------------------------------------------------------------

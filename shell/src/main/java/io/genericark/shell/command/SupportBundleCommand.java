@@ -74,7 +74,7 @@ final class SupportBundleCommand implements Callable<Integer> {
             new Shown("history.txt", "history -n 1000"),
             new Shown("history.json", "history -n 1000 -o json"),
             new Shown("audit.txt", "audit -n 1000"),
-            new Shown("definition.txt", "cluster export"),
+            new Shown("definition.txt", "cluster export --stale"),
             new Shown("kits.txt", "kit list --nodes"),
             new Shown("plugins.txt", "plugin list"),
             new Shown("configuration.txt", "config show"),

@@ -16,7 +16,6 @@ import io.genericark.shell.definition.Definition;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
-import io.genericark.shell.view.QuorumView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -31,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -45,6 +45,9 @@ final class ClusterBackupCommand implements Callable<Integer> {
 
     private final Ark ark;
 
+    @Mixin
+    private StaleOption stale = new StaleOption();
+
     @Parameters(paramLabel = "FILE", description = "must not exist yet")
     private Path file = Path.of("");
 
@@ -58,9 +61,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
             throw taken();
         }
         var snapshot = ark.node().snapshot();
-        if (!snapshot.hasQuorum()) {
-            ark.tell(QuorumView.of(snapshot).warning());
-        }
+        var exit = stale.check(ark, snapshot);
         var definition = Definition.of(snapshot.state());
         var scripts = ark.node().kitFiles();
         var backup = backup(snapshot, definition, scripts);
@@ -73,7 +74,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
                 () -> List.of(file.toString()));
         written.missing().forEach(each -> ark.tell(Message.of("note: not in the backup: {}", each)));
         DefinitionSecrets.of(definition).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
-        return Exit.OK.code();
+        return exit.code();
     }
 
     private static String count(int number, String what) {

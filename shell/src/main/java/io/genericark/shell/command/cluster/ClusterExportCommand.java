@@ -3,13 +3,12 @@ package io.genericark.shell.command.cluster;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.definition.Definition;
-import io.genericark.shell.session.Exit;
-import io.genericark.shell.view.QuorumView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 @Command(
         name = "export",
@@ -26,6 +25,9 @@ final class ClusterExportCommand implements Callable<Integer> {
 
     private final Ark ark;
 
+    @Mixin
+    private StaleOption stale = new StaleOption();
+
     ClusterExportCommand(Ark ark) {
         this.ark = ark;
     }
@@ -34,9 +36,7 @@ final class ClusterExportCommand implements Callable<Integer> {
     public Integer call() {
         var snapshot = ark.node().snapshot();
         var definition = Definition.of(snapshot.state());
-        if (!snapshot.hasQuorum()) {
-            ark.tell(QuorumView.of(snapshot).warning());
-        }
+        var exit = stale.check(ark, snapshot);
         ark.print(
                 () -> text(definition),
                 () -> Json.document(
@@ -49,7 +49,7 @@ final class ClusterExportCommand implements Callable<Integer> {
                 () -> definition.resources().keySet().stream()
                         .map(Object::toString)
                         .toList());
-        return Exit.OK.code();
+        return exit.code();
     }
 
     /** The definition as a file. */
