@@ -9,6 +9,11 @@ import java.util.regex.Pattern;
 public record HostPort(String host, int port) {
     private static final Pattern SYNTAX = Pattern.compile("(?:\\[([0-9a-fA-F:.%\\w]+)]|([^:\\[\\]\\s]+)):(\\d{1,5})");
 
+    /** Never asks a name service. */
+    public static HostPort of(InetSocketAddress address) {
+        return new HostPort(address.getHostString(), address.getPort());
+    }
+
     /** The same, with this port if the text has none. */
     public static HostPort parse(String text, int port) {
         boolean isAddress;

@@ -125,6 +125,14 @@ public sealed interface Datagram {
                     otherNews);
         }
 
+        /**
+         * Whether the sender gets no greetings from the receiver. A node that reports its format level adds its version in words exactly
+         * while it does get them.
+         */
+        public boolean missesReceiver() {
+            return build.formatLevel() > 0 && build.version().isEmpty();
+        }
+
         /** Whether a node with this state directory may join the sender's log. */
         public boolean invites(UUID directory) {
             return (welcome == Welcome.AS_FOUNDER || welcome == Welcome.TO_BE_ADDED) && welcomed.equals(directory);

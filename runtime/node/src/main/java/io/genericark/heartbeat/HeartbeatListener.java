@@ -1,5 +1,7 @@
 package io.genericark.heartbeat;
 
+import java.net.InetSocketAddress;
+
 /** Receives genuine datagrams. */
 @FunctionalInterface
 public interface HeartbeatListener {
@@ -10,6 +12,18 @@ public interface HeartbeatListener {
      * @param receivedBoottimeNanos when it was taken from the socket, by this node's boottime clock
      */
     void heard(Datagram datagram, long receivedBoottimeNanos);
+
+    /**
+     * Whether a datagram under the name of a peer counts. One that does not leaves no trace. Called on a receiving thread, before
+     * {@link #heard}; must not block.
+     *
+     * @param sender where it came from, which address translation may have changed
+     * @param expected where this path sends to that peer
+     */
+    default boolean admits(
+            Datagram datagram, InetSocketAddress sender, InetSocketAddress expected, long receivedBoottimeNanos) {
+        return true;
+    }
 
     /**
      * Whether to answer a node that is not among the peers. Then it is heard like a peer, and reached at the address that it greets from.

@@ -120,6 +120,12 @@ public final class HeartbeatPaths implements AutoCloseable {
             }
 
             @Override
+            public boolean admits(
+                    Datagram datagram, InetSocketAddress sender, InetSocketAddress expected, long nowNanos) {
+                return listener.admits(datagram, sender, expected, nowNanos);
+            }
+
+            @Override
             public boolean answers(Hello stranger) {
                 return listener.answers(stranger);
             }

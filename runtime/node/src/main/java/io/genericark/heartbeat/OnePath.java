@@ -24,6 +24,9 @@ final class OnePath implements AutoCloseable {
     interface Receiver {
         void received(Datagram datagram, long nowNanos);
 
+        /** Whether a datagram under the name of a peer counts. */
+        boolean admits(Datagram datagram, InetSocketAddress sender, InetSocketAddress expected, long nowNanos);
+
         /** Whether a node that is not among the peers is heard and answered. */
         boolean answers(Hello stranger);
     }
@@ -173,10 +176,13 @@ final class OnePath implements AutoCloseable {
         switch (codec.decode(buffer)) {
             case DecodeResult.Dropped(DropCause cause) -> drop(cause);
             case DecodeResult.Accepted(Datagram datagram, boolean sameKeys) -> {
-                if (datagram instanceof Hello hello && !peers.containsKey(hello.from())) {
+                InetSocketAddress expected = peers.get(datagram.from());
+                if (expected == null && datagram instanceof Hello hello) {
                     meet(hello, sender);
                 }
-                accept(datagram, sameKeys, nowNanos);
+                if (expected == null || receiver.admits(datagram, sender, expected, nowNanos)) {
+                    accept(datagram, sameKeys, nowNanos);
+                }
             }
         }
     }

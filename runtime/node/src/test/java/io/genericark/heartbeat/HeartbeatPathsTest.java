@@ -157,6 +157,29 @@ class HeartbeatPathsTest {
         assertThat(c.statistics().getFirst().peers()).containsOnlyKeys("node-b");
     }
 
+    @Test
+    void aGreetingThatIsNotAdmittedDoesNotHideThoseOfThePeer() throws Exception {
+        HeartbeatPaths b = start("node-b", atB, "node-a", atA, new HeartbeatListener() {
+            @Override
+            public void heard(Datagram datagram, long at) {
+                heardByB.add(datagram);
+            }
+
+            @Override
+            public boolean admits(Datagram datagram, InetSocketAddress sender, InetSocketAddress expected, long at) {
+                return sender.equals(expected);
+            }
+        });
+        var build = new Datagram.Build(5, "1.2");
+        HeartbeatPaths clone = start("node-a", new InetSocketAddress[] {free(), free()}, "node-b", atB, (_, _) -> {});
+        clone.news().tell("clone");
+        clone.send("node-b", hello("node-a", Standing.EMPTY, 9, Hello.NONE, build));
+        Hello original = hello("node-a", Standing.WITH_LEADER, 1, Hello.NONE, build);
+        nodeA().send("node-b", original);
+        assertThat(List.of(next(heardByB), next(heardByB))).containsOnly(original);
+        assertThat(b.news().ofPeers()).isEqualTo(Map.of("node-a", new PeerNews.News(1, "")));
+    }
+
     private static Hello hello(String from, Standing standing) {
         return hello(from, standing, 1, Hello.NONE, Datagram.Build.UNREPORTED);
     }

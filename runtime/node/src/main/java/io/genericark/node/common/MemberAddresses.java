@@ -50,7 +50,7 @@ public final class MemberAddresses {
     }
 
     private static String text(InetSocketAddress address) {
-        return new HostPort(address.getHostString(), address.getPort()).toString();
+        return HostPort.of(address).toString();
     }
 
     /** The addresses of all peers on one communication path. */

@@ -67,7 +67,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     private final CountDownLatch peersKnown = new CountDownLatch(1);
     private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("forming").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
-    private LogOwnership own;
+    private volatile LogOwnership own;
     /** For the thread that applies the log. */
     private NodeChange.@Nullable Step lastStep;
 
@@ -173,7 +173,12 @@ public final class ClusterBootstrap implements AutoCloseable {
         }
     }
 
-    /** A peer's hello has arrived. */
+    /** Whether this node's state directory holds a log. */
+    public boolean hasLog() {
+        return own.hasLog();
+    }
+
+    /** A peer's greeting has arrived. */
     public void hear(Hello hello) {
         timer.execute(() -> guarded(() -> {
             var isNews = hellos.hear(hello, surroundings.bootNanos().getAsLong());

@@ -81,7 +81,7 @@ final class HelloSender {
                 build(last));
     }
 
-    /** The version in words only for a peer that reports its own. */
+    /** The version in words only for a peer that reports its own. {@link Hello#missesReceiver} relies on that. */
     private static Build build(@Nullable Hello peer) {
         var isRead = peer != null && peer.build().formatLevel() > 0;
         return new Build(FormatLevels.NEWEST, isRead ? VERSION : "");

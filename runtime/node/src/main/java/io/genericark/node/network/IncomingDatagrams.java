@@ -11,6 +11,7 @@ import io.genericark.node.membership.OlderPeers;
 import io.genericark.node.membership.OwnRemoval;
 import io.genericark.node.membership.PeerVersions;
 import io.genericark.timing.DelayMeter;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 record IncomingDatagrams(
         NodeId self,
         ReplicatedState replicatedState,
+        NameConflicts conflicts,
         OlderPeers older,
         OwnRemoval removal,
         PeerVersions versions,
@@ -25,6 +27,11 @@ record IncomingDatagrams(
         Consumer<Hello> hellos,
         Consumer<NodeEvent> events)
         implements HeartbeatListener {
+
+    @Override
+    public boolean admits(Datagram datagram, InetSocketAddress sender, InetSocketAddress expected, long at) {
+        return !(datagram instanceof Hello hello) || conflicts.admits(hello, sender, expected, at);
+    }
 
     @Override
     public void heard(Datagram datagram, long at) {

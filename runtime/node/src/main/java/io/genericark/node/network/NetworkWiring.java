@@ -43,6 +43,8 @@ public final class NetworkWiring {
             DelayMeter meter)
             throws IOException {
         var settings = node.settings();
+        var conflicts = new NameConflicts(membership.bootstrap()::hasLog);
+        node.problems().ask(() -> conflicts.problems(node.clocks().bootNanos()));
         var paths = node.open(HeartbeatPaths.open(
                 new HeartbeatPaths.Self(node.self().value(), settings.cluster(), settings.keys()),
                 settings.paths(),
@@ -50,6 +52,7 @@ public final class NetworkWiring {
                 new IncomingDatagrams(
                         node.self(),
                         node.replicatedState(),
+                        conflicts,
                         membership.olderPeers(),
                         membership.removal(),
                         versions,
