@@ -13,7 +13,8 @@ public final class NewStore {
      * Makes the object, at rest. Blocks.
      *
      * @param store its name; no other object may have it
-     * @param unusable a store of this cluster whose object may be replaced
+     * @param unusable the store of this cluster in this place, whose object may be replaced. An object that is damaged, or sealed with
+     *     a key that is gone, is taken to be that one
      * @return why it was not made
      */
     public static Optional<Diagnostic> make(
@@ -30,7 +31,9 @@ public final class NewStore {
                             ? problem(object, object.replace(found.version(), first))
                             : Optional.of(inUse(object));
                 } catch (StoreException e) {
-                    yield problem(e.answer());
+                    yield unusable.isPresent() && StoreFormat.hasHeader(found.content())
+                            ? problem(object, object.replace(found.version(), first))
+                            : problem(e.answer());
                 }
             }
         };

@@ -77,9 +77,16 @@ public final class StoreFormat {
                 throw refused(
                         "it was written with a cluster key that this node does not have",
                         "give all nodes the same key file; if the object belongs to another cluster, configure"
-                                + " another one for this cluster");
+                                + " another one for this cluster; if the key is gone for good and both nodes run: ark"
+                                + " store renew");
             case Envelope.Opened.Damaged _ -> throw damaged();
         };
+    }
+
+    /** Whether a node has written this in the present format, even if it cannot be opened. */
+    static boolean hasHeader(ByteBuffer content) {
+        return content.remaining() >= HEADER.length
+                && content.slice(content.position(), HEADER.length).equals(ByteBuffer.wrap(HEADER));
     }
 
     private void checkHeader(byte[] bytes) throws StoreException {

@@ -151,6 +151,11 @@ final class NodeAdmin implements AdminService {
         if (impossible.isPresent()) {
             return failed(Failure.REFUSED, impossible.get());
         }
+        if (submit.command() instanceof Command.ChooseStore && report.get().quorum() != NodeReport.Quorum.YES) {
+            // the object is written before the command is submitted, and the other node may be acting by the present
+            // one
+            return failed(Failure.NO_QUORUM, "the store can be changed only while both nodes run and reach each other");
+        }
         var command = submit.command() instanceof Command.ConfirmLost(NodeId node, long incarnation, String said)
                 ? new Command.ConfirmLost(node, incarnation, by)
                 : submit.command();

@@ -94,7 +94,10 @@ public final class MembershipWiring {
                         device, WatchdogTimeout.SYSFS, TimingInForce.of(settings, node.state()))));
         var keys =
                 new ClusterKeyMonitor(settings, problems, () -> log.consensus().ifPresent(RatisConsensus::keysChanged));
-        node.every(ClusterKeyMonitor.INTERVAL, "cluster key", keys::tick);
+        node.every(ClusterKeyMonitor.INTERVAL, "cluster key", () -> {
+            keys.tick();
+            store.followKeys();
+        });
         node.every(TimingAnswers.INTERVAL, "timing", new TimingAnswers(settings, node::state, log::propose)::tick);
     }
 

@@ -356,6 +356,11 @@ final class NodeStore implements Ports.Store, AutoCloseable {
                 "set ark.store on " + settings.self() + " as on the other node, and restart ark there");
     }
 
+    /** Keeps the objects sealed with the signing key. To be called about every second, by one thread. */
+    synchronized void followKeys() {
+        sessions.values().forEach(StoreSession::followKeys);
+    }
+
     /** Differences between the configuration and the cluster. */
     synchronized List<Diagnostic> problems(ClusterState state) {
         var problems = new ArrayList<Diagnostic>();
@@ -371,6 +376,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
                             ? "ark store add"
                             : "remove ark.store from the configuration of " + settings.self()));
         }
+        sessions.values().forEach(session -> session.keyProblem().ifPresent(problems::add));
         return problems;
     }
 

@@ -4,6 +4,7 @@ import io.genericark.consensus.PassiveVoter;
 import io.genericark.consensus.PassiveVoter.Step;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.state.StoreVote;
+import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import io.genericark.store.SharedObject;
 import io.genericark.store.StoreAnswer;
@@ -13,6 +14,7 @@ import io.genericark.store.voter.VoterState;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -40,10 +42,12 @@ import org.slf4j.LoggerFactory;
 public final class StoreSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreSession.class);
     private static final int MAX_OVERTAKEN = 10;
+    private static final Duration SEAL_RETRY = Duration.ofSeconds(10);
     private static final Diagnostic STOPPING =
             Diagnostic.warning("the shared object is not used any more", "this node is stopping", "");
 
     private final SharedObject object;
+    private final ClusterKeys keys;
     private final StoreSettings settings;
     private final LongSupplier bootNanos;
     private final Consumer<StoreAnswer.Written> confirmed;
@@ -55,6 +59,8 @@ public final class StoreSession implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private volatile @Nullable KnownVersion known;
     private volatile boolean closed;
+    private List<ClusterKey> followedKeys;
+    private long sealRetryAt = Long.MIN_VALUE;
 
     /**
      * Begins to use the object, which it closes in the end.
@@ -70,6 +76,8 @@ public final class StoreSession implements AutoCloseable {
             LongSupplier bootNanos,
             Consumer<StoreAnswer.Written> confirmed) {
         this.object = object;
+        this.keys = keys;
+        this.followedKeys = keys.inForce();
         this.settings = settings;
         this.bootNanos = bootNanos;
         this.confirmed = confirmed;
@@ -128,6 +136,35 @@ public final class StoreSession implements AutoCloseable {
                 version.record().vote(),
                 version.record().writes(),
                 version.confirmedAt().orElseThrow());
+    }
+
+    /**
+     * Has the object sealed with the signing key as soon as the cluster keys change, and retries until it is. To be called about every
+     * second, by one thread. Does not block.
+     */
+    public void followKeys() {
+        var inForce = keys.inForce();
+        var now = bootNanos.getAsLong();
+        if (!inForce.equals(followedKeys) || (hasOtherKey() && now >= sealRetryAt)) {
+            followedKeys = inForce;
+            sealRetryAt = now + SEAL_RETRY.toNanos();
+            var _ = read(); // a failure shows in keyProblem
+        }
+    }
+
+    /** Present while the object, as this node last saw it, needs a key other than the signing one. Does not block. */
+    public Optional<Diagnostic> keyProblem() {
+        return hasOtherKey()
+                ? Optional.of(Diagnostic.warning(
+                        "the store " + object.location() + " is not sealed with the signing cluster key yet",
+                        "without the key that sealed it, a restarted node cannot read the store",
+                        "keep both keys in the key file of both nodes until this warning ends"))
+                : Optional.empty();
+    }
+
+    private boolean hasOtherKey() {
+        var now = known;
+        return now != null && client.hasOlderKey(now);
     }
 
     /** The key that sealed the object may be removed soon. */

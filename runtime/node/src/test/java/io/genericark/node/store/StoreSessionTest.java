@@ -31,6 +31,7 @@ class StoreSessionTest {
     private static final NodeId A = new NodeId("node-a");
     private static final NodeId B = new NodeId("node-b");
     private static final ClusterKey KEY = ClusterKey.of("the key of this cluster, long enough");
+    private static final ClusterKey NEW_KEY = ClusterKey.of("the new key of this cluster, long enough");
     private static final UUID STORE = new UUID(1, 2);
 
     private final AtomicLong now = new AtomicLong(1_000);
@@ -238,13 +239,55 @@ class StoreSessionTest {
     @Test
     void aReplacedClusterKeySealsTheObjectAnewAtTheNextCheck() throws Exception {
         await(a.create(1));
-        var newKey = ClusterKey.of("the new key of this cluster, long enough");
-        keysA.replace(List.of(newKey, KEY));
+        keysA.replace(List.of(NEW_KEY, KEY));
         await(a.read());
-        keysA.replace(List.of(newKey));
+        keysA.replace(List.of(NEW_KEY));
         try (var restarted = session(A, pathA, keysA)) {
             assertThat(await(restarted.read())).isEqualTo(new StoreAnswer.Seen(rest(0), 2, 1_000));
         }
+    }
+
+    @Test
+    void theObjectIsSealedAsSoonAsTheSigningKeyChanges() throws Exception {
+        await(a.create(1));
+        followKeys();
+        assertThat(object.writes()).isEqualTo(1);
+        keysA.replace(List.of(NEW_KEY, KEY));
+        followKeys();
+        assertThat(a.keyProblem()).isEmpty();
+        try (var restarted = session(A, pathA, ClusterKeys.of(NEW_KEY))) {
+            assertThat(await(restarted.read())).isEqualTo(new StoreAnswer.Seen(rest(0), 2, 1_000));
+        }
+    }
+
+    @Test
+    void anObjectThatCouldNotBeSealedIsAProblemUntilARetrySucceeds() throws Exception {
+        await(a.create(1));
+        pathA.behaves(Network.UNREACHABLE);
+        keysA.replace(List.of(NEW_KEY, KEY));
+        followKeys();
+        assertThat(a.keyProblem())
+                .hasValueSatisfying(problem -> assertThat(problem.sentence()).contains("not sealed", "keep both keys"));
+        pathA.behaves(Network.FINE);
+        now.addAndGet(Duration.ofSeconds(10).toNanos());
+        followKeys();
+        assertThat(a.keyProblem()).isEmpty();
+    }
+
+    @Test
+    void theObjectIsNotSealedWhileTheOtherNodeHasTheVote() throws Exception {
+        await(a.create(1));
+        await(b.write(1, of(B, 1)));
+        keysA.replace(List.of(NEW_KEY, KEY));
+        followKeys();
+        assertThat(object.writes()).isEqualTo(2);
+        assertThat(a.keyProblem()).isPresent();
+    }
+
+    /** A write over no version changes nothing, and is answered after everything that was asked before. */
+    private void followKeys() throws Exception {
+        a.followKeys();
+        assertThat(await(a.write(0, rest(0)))).isInstanceOf(StoreAnswer.Overtaken.class);
     }
 
     @Test
