@@ -87,6 +87,11 @@ public final class HeartbeatPaths implements AutoCloseable {
         paths.get(path).peers(addresses);
     }
 
+    /** From now on, greetings to these peers also go to these addresses. */
+    public void probe(int path, Map<String, InetSocketAddress> addresses) {
+        paths.get(path).probe(addresses);
+    }
+
     /** Sends one datagram to a peer over every path. */
     public synchronized void send(String peer, Datagram datagram) {
         if (datagram instanceof Heartbeat heartbeat) {

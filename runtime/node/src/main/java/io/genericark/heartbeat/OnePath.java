@@ -42,6 +42,9 @@ final class OnePath implements AutoCloseable {
     /** Nodes that are not among the peers, at the address of their last hello. */
     private final Map<String, InetSocketAddress> strangers = new ConcurrentHashMap<>();
 
+    /** Second addresses of peers, for greetings only. */
+    private volatile Map<String, InetSocketAddress> probed = Map.of();
+
     private final Map<DropCause, Long> dropped = new ConcurrentHashMap<>();
     private final AtomicLong sendFailures = new AtomicLong();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -74,6 +77,10 @@ final class OnePath implements AutoCloseable {
         meters.keySet().removeIf(peer -> !addresses.containsKey(peer) && !strangers.containsKey(peer));
     }
 
+    void probe(Map<String, InetSocketAddress> addresses) {
+        probed = Map.copyOf(addresses);
+    }
+
     Map<String, InetSocketAddress> peers() {
         return peers;
     }
@@ -100,6 +107,14 @@ final class OnePath implements AutoCloseable {
         if (datagram instanceof Heartbeat heartbeat) {
             meter.sent(heartbeat, clockNanos.getAsLong());
         }
+        InetSocketAddress second = probed.get(peer);
+        if (datagram instanceof Hello && second != null && !second.equals(to)) {
+            sendTo(second, peer, bytes.duplicate());
+        }
+        sendTo(to, peer, bytes);
+    }
+
+    private void sendTo(InetSocketAddress to, String peer, ByteBuffer bytes) {
         PathSocket open = socket;
         try {
             if (open == null) {

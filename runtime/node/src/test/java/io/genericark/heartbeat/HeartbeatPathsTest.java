@@ -180,6 +180,16 @@ class HeartbeatPathsTest {
         assertThat(b.news().ofPeers()).isEqualTo(Map.of("node-a", new PeerNews.News(1, "")));
     }
 
+    @Test
+    void onlyGreetingsGoToAProbedAddress() throws Exception {
+        nodeB();
+        HeartbeatPaths a = start("node-a", atA, "node-b", new InetSocketAddress[] {free(), free()}, (_, _) -> {});
+        a.probe(0, Map.of("node-b", atB[0]));
+        a.send("node-b", ROUND_1);
+        a.send("node-b", hello("node-a", Standing.WITHOUT_LEADER));
+        assertThat(next(heardByB)).isEqualTo(hello("node-a", Standing.WITHOUT_LEADER));
+    }
+
     private static Hello hello(String from, Standing standing) {
         return hello(from, standing, 1, Hello.NONE, Datagram.Build.UNREPORTED);
     }

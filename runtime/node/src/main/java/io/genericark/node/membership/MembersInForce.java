@@ -42,8 +42,8 @@ final class MembersInForce {
         var theirs = state.reconfiguration().addresses().get(self);
         if (own != null && theirs != null && !own.equals(theirs)) {
             problems.add(Diagnostic.warning(
-                    "the other nodes use another address of this node",
-                    "they reach it at " + theirs + "; its configuration says " + own,
+                    "the cluster has recorded another address for this node",
+                    "the other nodes look for it first at " + theirs + "; its configuration says " + own,
                     "correct ark.nodes on " + self + " and restart ark there, or: ark node set " + self + " address="
                             + String.join(",", own.paths()) + " consensus=" + own.consensus()));
         }

@@ -20,6 +20,7 @@ record IncomingDatagrams(
         NodeId self,
         ReplicatedState replicatedState,
         NameConflicts conflicts,
+        FallbackAddresses fallback,
         OlderPeers older,
         OwnRemoval removal,
         PeerVersions versions,
@@ -30,6 +31,7 @@ record IncomingDatagrams(
 
     @Override
     public boolean admits(Datagram datagram, InetSocketAddress sender, InetSocketAddress expected, long at) {
+        fallback.heard(datagram.from(), sender, at);
         return !(datagram instanceof Hello hello) || conflicts.admits(hello, sender, expected, at);
     }
 

@@ -25,13 +25,15 @@ public final class NetworkWiring {
     private final NodeContext node;
     private final DelayMeter meter;
     private final HeartbeatPaths paths;
+    private final FallbackAddresses fallback;
     private final ConsensusRoutes routes = new ConsensusRoutes();
     private volatile Reconfiguration reached = Reconfiguration.NONE;
 
-    private NetworkWiring(NodeContext node, DelayMeter meter, HeartbeatPaths paths) {
+    private NetworkWiring(NodeContext node, DelayMeter meter, HeartbeatPaths paths, FallbackAddresses fallback) {
         this.node = node;
         this.meter = meter;
         this.paths = paths;
+        this.fallback = fallback;
     }
 
     /** Opens the paths, and has the node found or join its cluster through them. */
@@ -43,6 +45,7 @@ public final class NetworkWiring {
             DelayMeter meter)
             throws IOException {
         var settings = node.settings();
+        var fallback = new FallbackAddresses(node.self(), MemberAddresses.configured(settings));
         var conflicts = new NameConflicts(membership.bootstrap()::hasLog);
         node.problems().ask(() -> conflicts.problems(node.clocks().bootNanos()));
         var paths = node.open(HeartbeatPaths.open(
@@ -53,13 +56,14 @@ public final class NetworkWiring {
                         node.self(),
                         node.replicatedState(),
                         conflicts,
+                        fallback,
                         membership.olderPeers(),
                         membership.removal(),
                         versions,
                         meter,
                         membership.bootstrap()::hear,
                         node.events()::post)));
-        var network = new NetworkWiring(node, meter, paths);
+        var network = new NetworkWiring(node, meter, paths, fallback);
         node.replicatedState().onState(network::reach);
         var will = new LastWillUpdater(settings, node::state, membership.incarnations()::newest, paths, executor);
         node.replicatedState().onState(_ -> will.update());
@@ -104,10 +108,6 @@ public final class NetworkWiring {
     private void reach(ClusterState state) {
         var consensus = node.log().consensus();
         if (state.isFormed() && (consensus.isEmpty() || !state.reconfiguration().equals(reached))) {
-            var members = MemberAddresses.inForce(node.settings(), state);
-            for (var path = 0; path < node.settings().paths().size(); path++) {
-                paths.peers(path, MemberAddresses.onPath(members, node.self(), path));
-            }
             connect();
             if (consensus.isPresent()) {
                 reached = state.reconfiguration();
@@ -115,19 +115,27 @@ public final class NetworkWiring {
         }
     }
 
-    /** Consensus uses a communication path on which heartbeats arrive. */
+    /** Heartbeats go to the address at which a peer answers; consensus uses a communication path on which heartbeats arrive. */
     private synchronized void connect() {
         var state = node.state();
+        if (!state.isFormed()) {
+            return;
+        }
         var now = node.clocks().bootNanos();
+        var addresses = fallback.choose(MemberAddresses.inForce(node.settings(), state), now);
+        for (var path = 0; path < node.settings().paths().size(); path++) {
+            paths.peers(path, MemberAddresses.onPath(addresses.used(), node.self(), path));
+            paths.probe(path, MemberAddresses.onPath(addresses.probed(), node.self(), path));
+        }
         var statistics = paths.statistics();
-        node.log().consensus().filter(running -> state.isFormed()).ifPresent(consensus -> {
+        node.log().consensus().ifPresent(consensus -> {
             var peers = new HashMap<PeerId, List<InetSocketAddress>>();
             routes.of(
-                            MemberAddresses.inForce(node.settings(), state),
+                            addresses.used(),
                             (peer, path) -> statistics
                                     .get(path)
                                     .isHeard(peer.value(), now, state.timing().leaseNanos()))
-                    .forEach((peer, addresses) -> peers.put(new PeerId(peer.value()), addresses));
+                    .forEach((peer, route) -> peers.put(new PeerId(peer.value()), route));
             consensus.addresses(peers);
         });
     }

@@ -138,6 +138,6 @@ class MemberAddressesTest {
         assertThat(MembersInForce.problems(settings, state))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.sentence())
-                        .contains("they reach it at 10.0.0.9:7400", "ark node set node-a address=10.0.0.1:7401"));
+                        .contains("look for it first at 10.0.0.9:7400", "ark node set node-a address=10.0.0.1:7401"));
     }
 }
