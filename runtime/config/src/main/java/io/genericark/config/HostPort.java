@@ -23,6 +23,9 @@ public record HostPort(String host, int port) {
         } catch (IllegalArgumentException e) {
             isAddress = false;
         }
+        if (isAddress && text.startsWith("[")) {
+            return new HostPort(text.substring(1, text.length() - 1), port);
+        }
         return isAddress || (!text.isBlank() && text.indexOf(':') < 0) ? new HostPort(text, port) : parse(text);
     }
 
@@ -57,6 +60,15 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException("peers cannot send to '" + host + "'");
         }
         return new InetSocketAddress(address, port);
+    }
+
+    /** Equal for all spellings of one numeric address. A name stays as it is. */
+    public HostPort normalized() {
+        try {
+            return new HostPort(InetAddress.ofLiteral(host).getHostAddress(), port);
+        } catch (IllegalArgumentException isName) {
+            return this;
+        }
     }
 
     @Override

@@ -53,6 +53,17 @@ public final class MemberAddresses {
         return HostPort.of(address).toString();
     }
 
+    /** For comparisons: an IPv6 address has many spellings. */
+    public static NodeAddress normalized(NodeAddress address) {
+        return new NodeAddress(
+                normalized(address.consensus()),
+                address.paths().stream().map(MemberAddresses::normalized).toList());
+    }
+
+    private static String normalized(String address) {
+        return HostPort.parse(address).normalized().toString();
+    }
+
     /** The addresses of all peers on one communication path. */
     public static SortedMap<String, InetSocketAddress> onPath(
             SortedMap<NodeId, NodeAddress> members, NodeId self, int path) {

@@ -46,9 +46,11 @@ public final class MemberCommands {
             return before;
         }
         var complete = MemberAddresses.complete(settings, given);
+        var wanted = MemberAddresses.normalized(complete);
         known.forEach((other, theirs) -> {
-            var taken = theirs.consensus().equals(complete.consensus())
-                    || theirs.paths().stream().anyMatch(complete.paths()::contains);
+            var used = MemberAddresses.normalized(theirs);
+            var taken = used.consensus().equals(wanted.consensus())
+                    || used.paths().stream().anyMatch(wanted.paths()::contains);
             if (taken && !other.equals(node)) {
                 throw new IllegalArgumentException(other + " is at " + theirs + ", and " + node
                         + " cannot be there, too. Next: give " + node + " its own addresses or ports");

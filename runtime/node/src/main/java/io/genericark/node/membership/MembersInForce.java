@@ -40,7 +40,9 @@ final class MembersInForce {
         }
         var own = MemberAddresses.configured(settings).get(self);
         var theirs = state.reconfiguration().addresses().get(self);
-        if (own != null && theirs != null && !own.equals(theirs)) {
+        if (own != null
+                && theirs != null
+                && !MemberAddresses.normalized(own).equals(MemberAddresses.normalized(theirs))) {
             problems.add(Diagnostic.warning(
                     "the cluster has recorded another address for this node",
                     "the other nodes look for it first at " + theirs + "; its configuration says " + own,

@@ -368,7 +368,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
         var configured = settings.store();
         if (voting != null && !sessions.containsKey(key(voting.id()))) {
             problems.add(notConfigured());
-        } else if (voting == null && sessions.isEmpty() && configured.isPresent()) {
+        } else if (state.isFormed() && voting == null && sessions.isEmpty() && configured.isPresent()) {
             problems.add(Diagnostic.warning(
                     "ark.store has no effect",
                     "this cluster has no store",

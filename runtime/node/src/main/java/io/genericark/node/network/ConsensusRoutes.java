@@ -30,7 +30,7 @@ final class ConsensusRoutes {
     SortedMap<NodeId, List<InetSocketAddress>> of(SortedMap<NodeId, NodeAddress> members, Hearing hearing) {
         var routes = new TreeMap<NodeId, List<InetSocketAddress>>();
         members.forEach((node, address) -> {
-            var all = addresses(address);
+            var all = addresses(MemberAddresses.normalized(address));
             var first = chosen.getOrDefault(node, -1);
             if (!all.containsKey(first) || !hearing.isHeard(node, first)) {
                 first = all.keySet().stream()

@@ -109,6 +109,12 @@ class MemberAddressesTest {
     }
 
     @Test
+    void anAddressIsTakenInEverySpelling() {
+        apply(complete(new Command.SetAddress(B, new NodeAddress("", List.of("fd00::2")), new TreeMap<>())));
+        assertThatThrownBy(() -> complete(add("", "fd00:0::2"))).hasMessageStartingWith("node-b is at [fd00::2]:7400");
+    }
+
+    @Test
     void aNewNodeBecomesAVoterWhenItHasTheLogAndAnOldOneIsForgottenWhenItHasNoVoteInTheLog() {
         apply(complete(add("", "10.0.0.4")));
         assertThat(NodeChanger.next(state, OLD_GROUP)).isEmpty();

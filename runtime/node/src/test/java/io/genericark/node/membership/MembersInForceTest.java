@@ -8,12 +8,14 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeAddress;
 import io.genericark.core.state.NodeRole;
 import io.genericark.node.ConfiguredNode;
 import io.genericark.node.common.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,18 @@ class MembersInForceTest {
                 });
     }
 
+    @Test
+    void twoSpellingsOfAnIpv6AddressAreTheSameAddress(@TempDir Path directory) throws Exception {
+        var settings = settings(directory, "[fd00:70::3]");
+        var members = new TreeMap<>(settings.members());
+        var set = new Command.SetAddress(
+                settings.self(), new NodeAddress("[fd00:70::3]:7400", List.of("[fd00:70::3]:7401")), new TreeMap<>());
+        var state = ClusterMachine.apply(formedOf(settings, members), 2, new Submission(set, "node-a", 0))
+                .state();
+        assertThat(state.reconfiguration().addresses()).containsKey(settings.self());
+        assertThat(MembersInForce.problems(settings, state)).isEmpty();
+    }
+
     private static ClusterState formedOf(NodeSettings settings, SortedMap<NodeId, NodeRole> members) {
         var form = new Command.Form("demo", settings.timing(), members);
         return ClusterMachine.apply(ClusterState.EMPTY, 1, new Submission(form, "node-a", 0))
@@ -46,15 +60,19 @@ class MembersInForceTest {
     }
 
     private static NodeSettings settings(Path directory) throws Exception {
+        return settings(directory, "10.0.0.1");
+    }
+
+    private static NodeSettings settings(Path directory, String host) throws Exception {
         var key = Files.writeString(directory.resolve("cluster.key"), "0123456789abcdef0123456789abcdef\n");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         var file = Files.writeString(directory.resolve("ark.conf"), """
                 ark {
                   cluster { name = demo, key-file = cluster.key }
                   node { name = node-a, state-dir = state }
-                  nodes = [{ name = node-a, address = "10.0.0.1:7400", paths = ["10.0.0.1:7401"] }]
+                  nodes = [{ name = node-a, address = "%s:7400", paths = ["%s:7401"] }]
                 }
-                """);
+                """.formatted(host, host));
         return ConfiguredNode.settings(ConfigFile.load(file).config());
     }
 }
