@@ -126,7 +126,7 @@ public sealed interface Datagram {
         }
 
         /**
-         * Whether the sender gets no greetings from the receiver. A node that reports its format level adds its version in words exactly
+         * Whether the sender gets no hellos from the receiver. A node that reports its format level adds its version in words exactly
          * while it does get them.
          */
         public boolean missesReceiver() {

@@ -87,7 +87,7 @@ public final class HeartbeatPaths implements AutoCloseable {
         paths.get(path).peers(addresses);
     }
 
-    /** From now on, greetings to these peers also go to these addresses. */
+    /** From now on, hellos to these peers also go to these addresses. */
     public void probe(int path, Map<String, InetSocketAddress> addresses) {
         paths.get(path).probe(addresses);
     }

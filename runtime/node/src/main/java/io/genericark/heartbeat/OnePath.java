@@ -42,7 +42,7 @@ final class OnePath implements AutoCloseable {
     /** Nodes that are not among the peers, at the address of their last hello. */
     private final Map<String, InetSocketAddress> strangers = new ConcurrentHashMap<>();
 
-    /** Second addresses of peers, for greetings only. */
+    /** Second addresses of peers, for hellos only. */
     private volatile Map<String, InetSocketAddress> probed = Map.of();
 
     private final Map<DropCause, Long> dropped = new ConcurrentHashMap<>();

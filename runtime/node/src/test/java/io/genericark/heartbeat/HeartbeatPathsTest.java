@@ -158,7 +158,7 @@ class HeartbeatPathsTest {
     }
 
     @Test
-    void aGreetingThatIsNotAdmittedDoesNotHideThoseOfThePeer() throws Exception {
+    void aHelloThatIsNotAdmittedDoesNotHideThoseOfThePeer() throws Exception {
         HeartbeatPaths b = start("node-b", atB, "node-a", atA, new HeartbeatListener() {
             @Override
             public void heard(Datagram datagram, long at) {
@@ -181,7 +181,7 @@ class HeartbeatPathsTest {
     }
 
     @Test
-    void onlyGreetingsGoToAProbedAddress() throws Exception {
+    void onlyHellosGoToAProbedAddress() throws Exception {
         nodeB();
         HeartbeatPaths a = start("node-a", atA, "node-b", new InetSocketAddress[] {free(), free()}, (_, _) -> {});
         a.probe(0, Map.of("node-b", atB[0]));
@@ -199,7 +199,7 @@ class HeartbeatPathsTest {
     }
 
     @Test
-    void newsGoWithGreetingsToPeersWithTheSameLogThatReportTheirVersion() throws Exception {
+    void newsGoWithHellosToPeersWithTheSameLogThatReportTheirVersion() throws Exception {
         var log = new UUID(0, 7);
         var build = new Datagram.Build(5, "1.2");
         HeartbeatPaths a = nodeA();

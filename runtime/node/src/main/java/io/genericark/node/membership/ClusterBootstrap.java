@@ -178,7 +178,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         return own.hasLog();
     }
 
-    /** A peer's greeting has arrived. */
+    /** A peer's hello has arrived. */
     public void hear(Hello hello) {
         timer.execute(() -> guarded(() -> {
             var isNews = hellos.hear(hello, surroundings.bootNanos().getAsLong());

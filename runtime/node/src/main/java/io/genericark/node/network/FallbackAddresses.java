@@ -17,19 +17,19 @@ import org.slf4j.LoggerFactory;
  * Chooses between a peer's address in the cluster's state and a different one in this node's configuration. The state cannot be changed
  * without quorum, so nodes that have all moved could not find each other by it. Thread-safe.
  *
- * <p>The stored address wins whenever the peer sends from it. While a peer is silent, it is greeted at both addresses, and the configured
+ * <p>The stored address wins whenever the peer sends from it. While a peer is silent, it gets hellos at both addresses, and the configured
  * one is used once the peer sends from there.
  */
 final class FallbackAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(FallbackAddresses.class);
-    /** Three greetings. */
+    /** Three hellos. */
     private static final long SILENT_NANOS = 3_000_000_000L;
 
     /**
      * Where to send.
      *
-     * @param used for heartbeats, greetings and consensus
-     * @param probed for greetings only: the other address of each silent peer
+     * @param used for heartbeats, hellos and consensus
+     * @param probed for hellos only: the other address of each silent peer
      */
     record Choice(SortedMap<NodeId, NodeAddress> used, SortedMap<NodeId, NodeAddress> probed) {}
 

@@ -12,14 +12,14 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps out an empty machine that uses the name of a peer, such as a clone of an image. Its greeting would say that the peer has lost its
+ * Keeps out an empty machine that uses the name of a peer, such as a clone of an image. Its hello would say that the peer has lost its
  * disk, and the leader would remove the peer from the voters. Thread-safe.
  *
- * <p>An empty node counts as the peer only if it is at the peer's address: it sends from there, or it gets the greetings that are sent
+ * <p>An empty node counts as the peer only if it is at the peer's address: it sends from there, or it gets the hellos that are sent
  * there. Behind address translation only the second holds.
  */
 final class NameConflicts {
-    /** A peer behind address translation is admitted sooner, after one exchange of greetings. */
+    /** A peer behind address translation is admitted sooner, after one exchange of hellos. */
     private static final long REPORTED_AFTER_NANOS = 3_000_000_000L;
 
     private static final long FORGOTTEN_AFTER_NANOS = 5_000_000_000L;
@@ -39,7 +39,7 @@ final class NameConflicts {
         this.hasLog = hasLog;
     }
 
-    /** Whether this greeting is the peer's own. */
+    /** Whether this hello is the peer's own. */
     synchronized boolean admits(Hello hello, InetSocketAddress sender, InetSocketAddress expected, long now) {
         forgetSilent(now);
         var known = byName.get(hello.from());
