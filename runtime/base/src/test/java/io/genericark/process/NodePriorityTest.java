@@ -21,7 +21,7 @@ class NodePriorityTest {
     private int ordinary;
 
     @BeforeEach
-    void requireRoot() throws IOException {
+    void needsRoot() throws IOException {
         requireRoot();
         ordinary = ProcessStat.of(Path.of("/proc/self")).nice();
     }
