@@ -79,6 +79,44 @@ public final class DryRun {
         return this;
     }
 
+    /**
+     * Carries out releases and the removal of a node, until every hierarchy has its final owner. Restores nothing and notes no action, which
+     * makes it much cheaper than {@link #carryOut}.
+     */
+    DryRun finishMoves() {
+        finishReleases();
+        var change = state.reconfiguration().nodes();
+        var removing = change == null ? null : change.removing();
+        var node = removing == null ? null : state.nodes().get(removing);
+        if (node != null) {
+            for (var voter : state.nodes().values()) {
+                apply(new Command.ConfirmVoters(voter.id(), voter.incarnation(), state.votersVersion()));
+            }
+            apply(new Command.BeginLeave(node.id(), node.incarnation()));
+            finishReleases();
+            apply(new Command.Leave(node.id(), node.incarnation()));
+            apply(new Command.RemoveVoter(node.id()));
+            finishReleases();
+        }
+        return this;
+    }
+
+    private void finishReleases() {
+        for (var round = 0; round < ROUNDS; round++) {
+            var released = new ArrayList<Command>();
+            state.placements().forEach((key, placement) -> {
+                var owner = placement.owner();
+                if (owner != null && placement.phase() == Phase.RELEASING) {
+                    released.add(new Command.Released(owner, placement.incarnation(), placement.epoch(), key));
+                }
+            });
+            if (released.isEmpty()) {
+                return;
+            }
+            apply(new Command.Batch(released));
+        }
+    }
+
     private void carryOut(Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
         var owner = placement.owner();

@@ -62,11 +62,16 @@ public final class NodeAccess {
 
     /** The cluster as this node knows it now. */
     public ClusterSnapshot snapshot() {
-        var seen = ask(new AdminRequest.GetSnapshot(), AdminReply.Snapshot.class);
-        var snapshot = new ClusterSnapshot(seen.state(), seen.node(), time.nowMillis());
+        var snapshot = bareSnapshot();
         return KitProblems.of(snapshot).isEmpty()
                 ? snapshot
                 : new ClusterSnapshot(snapshot.state(), snapshot.report(), snapshot.nowMillis(), kitSources());
+    }
+
+    /** The same in one request, without the sources of kits. */
+    public ClusterSnapshot bareSnapshot() {
+        var seen = ask(new AdminRequest.GetSnapshot(), AdminReply.Snapshot.class);
+        return new ClusterSnapshot(seen.state(), seen.node(), time.nowMillis());
     }
 
     /** When the other nodes last checked the resources that they own. One that does not answer at once is left out: it may just have died. */

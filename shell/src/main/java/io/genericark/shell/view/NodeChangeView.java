@@ -4,7 +4,9 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeChange;
+import io.genericark.core.state.NodeRole;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A change of the cluster's nodes: its progress, and what it waits for. */
 public final class NodeChangeView {
@@ -26,6 +28,28 @@ public final class NodeChangeView {
                         node))
                 : new Progress.Failed(
                         Message.of("{} is not added: another command has undone it. Next: ark events", node));
+    }
+
+    /** Until the new node has joined, and the cluster knows its kits. */
+    public static Progress ready(ClusterSnapshot snapshot, NodeId node) {
+        var added = added(snapshot, node);
+        var known = snapshot.state().nodes().get(node);
+        if (!(added instanceof Progress.Done) || known == null || known.role() == NodeRole.WITNESS) {
+            return added;
+        }
+        var kits = snapshot.state().kits();
+        return kits.reported(node, known.incarnation()) == null
+                        || kits.pushed().values().stream().anyMatch(kit -> KitProblems.isWaitedFor(snapshot, node, kit))
+                ? new Progress.Going(Message.of("{} has joined and is loading its kits", node))
+                : added;
+    }
+
+    /** Until the new node has joined and the old one is removed. */
+    public static Progress replaced(ClusterSnapshot snapshot, NodeId old, NodeId node) {
+        return Stream.of(added(snapshot, node), removed(snapshot, old))
+                .filter(step -> !(step instanceof Progress.Done))
+                .findFirst()
+                .orElse(new Progress.Done(Message.of("{} is a node of the cluster, in place of {}", node, old)));
     }
 
     /** Until the node is removed. */

@@ -5,7 +5,9 @@ import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
 import io.genericark.core.command.Command;
+import io.genericark.core.command.CommandValidation;
 import io.genericark.core.command.Rejection;
+import io.genericark.shell.dryrun.Impact;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -16,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Submits commands to the cluster and waits for their results. */
+/**
+ * Submits commands to the cluster and waits for their results. Before a command whose result it prints, it warns of the {@link Impact} on
+ * services. The parts of a plan are submitted {@link #quietly}: their caller reviews the whole plan.
+ */
 public final class CommandSubmitter {
     public static final long SUBMIT_MILLIS = 15_000;
     private static final long CHECK_EVERY_MILLIS = 200;
@@ -27,20 +32,31 @@ public final class CommandSubmitter {
     private record Result(String outcome, Message text, List<ClusterEvent> events) {}
 
     private final Ark ark;
+    private final boolean warns;
 
     public CommandSubmitter(Ark ark) {
+        this(ark, true);
+    }
+
+    private CommandSubmitter(Ark ark, boolean warns) {
         this.ark = ark;
+        this.warns = warns;
+    }
+
+    /** For a caller that has shown the impact of its commands already. */
+    public static CommandSubmitter afterReview(Ark ark) {
+        return new CommandSubmitter(ark, false);
     }
 
     /** Submits a command that is done as soon as it is accepted. */
     public int now(Command command) {
-        var answer = submit(command);
+        var answer = warnAndSubmit(command);
         return finish("accepted", answer, sentence(answer));
     }
 
     /** The same for a command that this node has to know before the operator continues, with {@code systemctl stop ark} for example. */
     public int applied(Command command) throws InterruptedException {
-        var answer = submit(command);
+        var answer = warnAndSubmit(command);
         var end = ark.console().time().nowMillis() + SUBMIT_MILLIS;
         while (ark.node().snapshot().state().index() < answer.index()
                 && ark.console().time().nowMillis() < end) {
@@ -90,7 +106,7 @@ public final class CommandSubmitter {
     /** Submits a command that moves resources; waits for the result if the options say so. */
     public int service(Command command, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
             throws InterruptedException {
-        return service(submit(command), options, towards);
+        return service(warnAndSubmit(command), options, towards);
     }
 
     /** Pushes a kit of the node; waits until all nodes have written it if the options say so. */
@@ -111,6 +127,19 @@ public final class CommandSubmitter {
             ark.tell("stopped waiting; the cluster continues. Next: ark status, ark events -f");
             throw e;
         }
+    }
+
+    private Answer warnAndSubmit(Command command) {
+        // the owner's storage holds back writes until OutdateData is accepted, so nothing may delay it
+        if (warns
+                && !(command instanceof Command.OutdateData)
+                && CommandValidation.problem(command).isEmpty()) {
+            var snapshot = ark.node().bareSnapshot();
+            if (snapshot.hasQuorum()) {
+                new Plans(ark).warn(snapshot, List.of(command));
+            }
+        }
+        return submit(command);
     }
 
     private Answer submit(Command command) {

@@ -5,6 +5,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Rejection;
 import io.genericark.core.state.ClusterState;
 import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.Impact;
 import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.render.PlanText;
@@ -12,6 +13,7 @@ import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.QuorumView;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,6 +53,30 @@ public final class Plans {
     /** Fails if the cluster would refuse any of these commands, so that none of them is submitted. */
     public static void requirePossible(ClusterSnapshot snapshot, List<? extends Command> commands) {
         steps(snapshot, List.copyOf(commands));
+    }
+
+    /** Warns of each service that these commands would stop, or leave without a standby or a node. */
+    public void warn(ClusterSnapshot snapshot, List<Command> commands) {
+        warn(Impact.of(snapshot.state(), commands, snapshot.nowMillis()));
+    }
+
+    /** The same for commands that must end no service: fails if they would. */
+    public void requireHarmless(ClusterSnapshot snapshot, List<Command> commands) {
+        requireQuorum(snapshot);
+        var impacts = Impact.of(snapshot.state(), commands, snapshot.nowMillis());
+        var ended = impacts.stream()
+                .filter(Impact::endsService)
+                .map(Impact::message)
+                .toList();
+        if (!ended.isEmpty()) {
+            var lines = new Message(String.join("\n", Collections.nCopies(ended.size(), "{}")), ended);
+            throw new CommandFailure(Exit.REFUSED, Message.of("{}\nNothing was done.", lines));
+        }
+        warn(impacts);
+    }
+
+    private void warn(List<Impact> impacts) {
+        impacts.forEach(impact -> ark.tell(Message.of("warning: {}", impact.message())));
     }
 
     /** Without quorum the cluster decides nothing, and this node does not know its present state. */

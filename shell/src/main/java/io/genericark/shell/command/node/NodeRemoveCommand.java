@@ -3,11 +3,13 @@ package io.genericark.shell.command.node;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.RemoveNode;
 import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.NodeChangeView;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description =
                 "Removes a node for good; asks first. If it runs, it moves its resources to other nodes and stops."
-                        + " A node that is still being added is not added.")
+                        + " Refused if a service would have no node. A node that is still being added is not added.")
 final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class)
     private NodeId node = new NodeId("unnamed");
@@ -31,12 +33,14 @@ final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        var command = new RemoveNode(node);
+        new Plans(ark()).requireHarmless(ark().node().snapshot(), List.of(command));
         var question = "The resources on " + node + " move to other nodes, and ark stops there. Remove " + node + "?";
         if (!yes && !ark().console().confirms(question)) {
             ark().tell("nothing was done");
             return Exit.FAILED.code();
         }
-        return new CommandSubmitter(ark())
-                .service(new RemoveNode(node), wait, snapshot -> NodeChangeView.removed(snapshot, node));
+        return CommandSubmitter.afterReview(ark())
+                .service(command, wait, snapshot -> NodeChangeView.removed(snapshot, node));
     }
 }

@@ -1,27 +1,32 @@
 package io.genericark.shell.command.node;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.AddNode;
+import io.genericark.core.command.Command.RemoveNode;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.NodeChangeView;
+import io.genericark.shell.view.Progress;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
+@picocli.CommandLine.Command(
         name = "replace",
         description =
                 "Replaces a node by a new one, in the order that is safe: a dead node is removed first, a running one stops"
-                        + " when the new one has joined. Start ark agent on the new node as for 'ark node add'.",
+                        + " when the new one has joined. The new node inherits priorities and site. Start ark agent on the new node as for 'ark node add'.",
         footer = {"", "Example: ark node replace node-c node-d 10.0.0.4"})
 final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     @Parameters(
@@ -47,17 +52,113 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             description = "where its consensus listens; default: the first address, with the port of this node")
     private String consensus = "";
 
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
     @Override
     public Integer call() throws InterruptedException {
         var snapshot = ark().node().snapshot();
+        var leaving = Lookup.node(snapshot, old);
         var address = new NodeAddress(consensus, paths);
-        return new CommandSubmitter(ark())
-                .service(
-                        new AddNode(node, Lookup.node(snapshot, old).role(), address, new TreeMap<>(), old),
-                        wait,
-                        later -> NodeChangeView.added(later, node));
+        var replace = new AddNode(node, leaving.role(), address, new TreeMap<>(), old);
+        var inheritance = Inheritance.of(snapshot.state(), old, node);
+        if (inheritance.isEmpty() || node.equals(old)) {
+            return new CommandSubmitter(ark()).service(replace, wait, later -> NodeChangeView.added(later, node));
+        }
+        Plans.requirePossible(snapshot, List.of(replace));
+        if (!wait.waits()) {
+            return withoutWaiting(snapshot, replace, inheritance);
+        }
+        noteOwnParameters(snapshot);
+        var isMember = snapshot.state().nodes().containsKey(node);
+        if (!isMember && !leaving.presence().mayAct()) {
+            return finish(replace, inheritance);
+        }
+        if (isMember && !yes) {
+            var refused = new Plans(ark())
+                    .ask(ark().say(Message.of("{} is a node of the cluster already. Let it replace {}?", node, old)));
+            if (refused.isPresent()) {
+                return refused.get().code();
+            }
+        }
+        prepare(new AddNode(node, leaving.role(), address, new TreeMap<>(), null), inheritance);
+        return finish(new RemoveNode(old), inheritance);
+    }
+
+    /** The cluster exchanges the nodes by itself, and nothing is inherited. */
+    private int withoutWaiting(ClusterSnapshot snapshot, AddNode replace, Inheritance inheritance)
+            throws InterruptedException {
+        new Plans(ark()).requireHarmless(snapshot, List.of(replace));
+        var code = CommandSubmitter.afterReview(ark()).service(replace, wait, this::replaced);
+        tellRest(inheritance);
+        return code;
+    }
+
+    /** Adds the new node next to the old one, and fails unless all services can then do without the old one. */
+    private void prepare(AddNode add, Inheritance inheritance) throws InterruptedException {
+        var isReady = false;
+        try {
+            new CommandSubmitter(ark()).quietly(add, wait, later -> NodeChangeView.ready(later, node));
+            inherit(inheritance);
+            new Plans(ark()).requireHarmless(ark().node().snapshot(), List.of(new RemoveNode(old)));
+            isReady = true;
+        } finally {
+            if (!isReady) {
+                ark().tell(Message.of(
+                        "{} stays in the cluster for now. To finish replacing it, repeat the command", old));
+            }
+        }
+    }
+
+    /** Submits the command that removes the old node. Its priorities are free after that. */
+    private int finish(Command removal, Inheritance inheritance) throws InterruptedException {
+        var isDone = false;
+        try {
+            var code = CommandSubmitter.afterReview(ark()).service(removal, wait, this::replaced);
+            inherit(inheritance);
+            isDone = true;
+            return code;
+        } finally {
+            if (!isDone) {
+                tellRest(inheritance);
+            }
+        }
+    }
+
+    private Progress replaced(ClusterSnapshot snapshot) {
+        return NodeChangeView.replaced(snapshot, old, node);
+    }
+
+    /** Returns when this node has applied the commands. */
+    private void inherit(Inheritance inheritance) throws InterruptedException {
+        var submitter = new CommandSubmitter(ark());
+        var commands = inheritance.commands(ark().node().snapshot().state());
+        if (!commands.isEmpty()) {
+            commands.subList(0, commands.size() - 1).forEach(submitter::quietly);
+            submitter.quietly(commands.getLast(), wait, later -> new Progress.Done("done"));
+        }
+    }
+
+    private void tellRest(Inheritance inheritance) {
+        ark().tell(Message.of("Next, when {} has replaced {}:\n{}", node, old, inheritance.text()));
+    }
+
+    /** Such values describe the old machine. */
+    private void noteOwnParameters(ClusterSnapshot snapshot) {
+        snapshot.state().resources().forEach((tag, resource) -> {
+            var own = resource.nodeParameters().get(old);
+            if (own != null && !own.isEmpty() && !resource.nodeParameters().containsKey(node)) {
+                ark().tell(Message.of(
+                        "note: {} does not inherit the parameters of {} for {}. Next: ark resource set {} {}/NAME=VALUE",
+                        node,
+                        tag,
+                        old,
+                        tag,
+                        node));
+            }
+        });
     }
 }

@@ -1,0 +1,119 @@
+package io.genericark.shell.dryrun;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.Candidates;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Harm that commands would do to a service as a side effect. It is found by comparing the state with a {@link DryRun}, so it needs no rule
+ * for any one command. A service that is asked to stop, or that only moves, is not harmed. Pure.
+ *
+ * @param service the name of the hierarchy
+ */
+public record Impact(Kind kind, Tag service) {
+    /** What happens to the service, worst first. */
+    public enum Kind {
+        /** It is extended to no node any more. */
+        NO_NODE,
+        /** It is still wanted, and no node runs it. */
+        STOPS,
+        /** It runs, and no other node could take it over any more. */
+        NO_STANDBY
+    }
+
+    /** The impact of these commands, in this order. Commands that the cluster would refuse have none. */
+    public static List<Impact> of(ClusterState before, List<Command> commands, long atMillis) {
+        var baseline = new DryRun(before, atMillis).finishMoves().state();
+        var dryRun = new DryRun(baseline, atMillis);
+        commands.forEach(command -> dryRun.submit(command).finishMoves());
+        var after = dryRun.state();
+        return Hierarchies.all(after).stream()
+                .flatMap(hierarchy -> kind(baseline, after, hierarchy)
+                        .map(kind -> new Impact(kind, Hierarchies.wantedName(after, hierarchy)))
+                        .stream())
+                .toList();
+    }
+
+    private static Optional<Kind> kind(ClusterState before, ClusterState after, Hierarchy hierarchy) {
+        var known = hierarchy.members().stream()
+                .filter(before.resources()::containsKey)
+                .toList();
+        if (!hasNode(after, hierarchy)
+                && known.stream().anyMatch(tag -> hasNode(before, Hierarchies.of(before, tag)))) {
+            return Optional.of(Kind.NO_NODE);
+        }
+        var running = known.stream()
+                .filter(tag -> isWanted(before, tag) && isWanted(after, tag))
+                .filter(tag -> before.placementOf(tag).phase() != Phase.OUT)
+                .toList();
+        if (running.isEmpty()) {
+            return Optional.empty();
+        }
+        if (after.placementOf(hierarchy.key()).phase() == Phase.OUT) {
+            return Optional.of(Kind.STOPS);
+        }
+        return !hasStandby(after, hierarchy)
+                        && running.stream().anyMatch(tag -> hasStandby(before, Hierarchies.of(before, tag)))
+                ? Optional.of(Kind.NO_STANDBY)
+                : Optional.empty();
+    }
+
+    private static boolean isWanted(ClusterState state, Tag tag) {
+        var resource = state.resources().get(tag);
+        return resource != null && resource.wanted();
+    }
+
+    private static boolean hasNode(ClusterState state, Hierarchy hierarchy) {
+        return state.nodes().keySet().stream().anyMatch(node -> hierarchy.isExtendedTo(node, state.resources()));
+    }
+
+    private static boolean hasStandby(ClusterState state, Hierarchy hierarchy) {
+        var owner = state.placementOf(hierarchy.key()).owner();
+        return state.nodes().values().stream()
+                .filter(node -> !node.id().equals(owner))
+                .anyMatch(node -> canTake(state, hierarchy, node.id()) || isPaused(state, hierarchy, node));
+    }
+
+    private static boolean canTake(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        return Candidates.obstacleOnRequest(state, hierarchy, node) == null;
+    }
+
+    /** Standby and maintenance of a node are meant to end, so the node still counts. */
+    private static boolean isPaused(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
+        return node.mode() != NodeMode.ONLINE
+                && node.presence() == MembershipState.JOINED
+                && hierarchy.isExtendedTo(node.id(), state.resources());
+    }
+
+    /** True when the service cannot run afterwards. */
+    public boolean endsService() {
+        return kind != Kind.NO_STANDBY;
+    }
+
+    /** What happens, and what avoids it. */
+    public Message message() {
+        return switch (kind) {
+            case NO_NODE ->
+                Message.of(
+                        "this leaves {} without a node. Next: ark resource extend {} NODE:PRIORITY", service, service);
+            case STOPS ->
+                Message.of(
+                        "this stops {}, because no node can run it afterwards. Next: ark why {}; if it may stop: ark remove {}",
+                        service,
+                        service,
+                        service);
+            case NO_STANDBY -> Message.of("this leaves {} without a standby: no other node can take it over", service);
+        };
+    }
+}
