@@ -3,7 +3,6 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.ClearFailures;
 import io.genericark.core.command.Command.DeleteResource;
-import io.genericark.core.command.Command.Depend;
 import io.genericark.core.command.Command.SetMonitoring;
 import io.genericark.core.command.Command.Undepend;
 import io.genericark.core.resource.Monitoring;
@@ -28,16 +27,10 @@ import picocli.CommandLine.Parameters;
             ResourceUnextendCommand.class,
             ResourceCheckCommand.class,
             ResourcePreflightCommand.class,
-            ResourcePlanCommand.class
+            ResourcePlanCommand.class,
+            ResourceDependCommand.class
         })
 public final class ResourceCommand extends Subcommand {
-    @Command(name = "depend", description = "PARENT needs CHILD: CHILD is restored first and removed last.")
-    int depend(
-            @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
-            @Parameters(paramLabel = "CHILD", completionCandidates = TagNames.class) Tag child) {
-        return new CommandSubmitter(ark()).now(new Depend(parent, child));
-    }
-
     @Command(name = "undepend", description = "Removes the dependency of PARENT on CHILD.")
     int undepend(
             @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
