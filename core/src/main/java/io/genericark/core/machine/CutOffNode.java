@@ -7,11 +7,10 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.ColocationConstraints;
+import io.genericark.core.rules.Candidates;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +28,14 @@ public final class CutOffNode {
     /** The commands by which the node gives up what another node can take. */
     public static List<Command> commands(ClusterState state, NodeId self, String why) {
         var node = state.nodes().get(self);
-        if (node == null) {
+        if (node == null || node.mode() == NodeMode.MAINTENANCE) {
             return List.of();
         }
         return Hierarchies.all(state).stream()
                 .filter(hierarchy -> state.placementOf(hierarchy.key()).isOwnedBy(self, node.incarnation()))
                 .filter(hierarchy -> state.placementOf(hierarchy.key()).phase() == Phase.PLACED)
+                .filter(hierarchy -> hierarchy.members().stream()
+                        .allMatch(tag -> isMonitored(state.resources().get(tag))))
                 .filter(hierarchy -> state.nodes().values().stream()
                         .anyMatch(other -> !other.id().equals(self) && canTake(state, hierarchy, other)))
                 .<Command>map(hierarchy -> new Command.GiveUp(
@@ -48,19 +49,13 @@ public final class CutOffNode {
     }
 
     private static boolean canTake(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
-        return node.presence() == MembershipState.JOINED
-                && node.mode() == NodeMode.ONLINE
+        return Candidates.obstacle(state, hierarchy, node.id()) == null
                 && node.suspectedBy().isEmpty()
                 && node.problems().stream().noneMatch(problem -> problem.what().equals(PROBLEM))
-                && ColocationConstraints.obstacle(state, hierarchy, node.id()) == null
-                && !state.placementOf(hierarchy.key()).failedOn().containsKey(node.id())
-                && hierarchy.members().stream()
-                        .allMatch(tag -> mayMove(state.resources().get(tag), node.id()));
+                && !state.placementOf(hierarchy.key()).failedOn().containsKey(node.id());
     }
 
-    private static boolean mayMove(@Nullable Resource resource, NodeId to) {
-        return resource != null
-                && resource.monitoring() == Monitoring.ON
-                && resource.priorities().containsKey(to);
+    private static boolean isMonitored(@Nullable Resource resource) {
+        return resource != null && resource.monitoring() == Monitoring.ON;
     }
 }

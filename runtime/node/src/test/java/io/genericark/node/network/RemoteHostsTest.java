@@ -13,6 +13,7 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.machine.CutOffNode;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,6 +86,24 @@ class RemoteHostsTest {
     void nothingMovesWhenNoNodeReachesTheHosts() {
         apply(new Command.ReportNode(B, 1, List.of(Diagnostic.warning(CutOffNode.PROBLEM, "no answer", "check"))));
         ticks(100);
+        assertThat(proposed).isEmpty();
+    }
+
+    @Test
+    void nothingStopsThatNoOtherNodeMayStart() {
+        apply(new Command.OutdateData(WEB, A));
+
+        ticks(10);
+
+        assertThat(proposed).isEmpty();
+    }
+
+    @Test
+    void nothingMovesInMaintenance() {
+        apply(new Command.SetMode(A, NodeMode.MAINTENANCE));
+
+        ticks(10);
+
         assertThat(proposed).isEmpty();
     }
 
