@@ -263,6 +263,19 @@ class DefinitionCommandsTest {
     }
 
     @Test
+    void aDeletionStopsParentsBeforeItDropsTheirDependencies() throws IOException {
+        var file = exported();
+        define();
+
+        var ran = ark("cluster", "apply", file.toString(), "--delete", "--yes");
+
+        assertThat(ran.err()).containsSubsequence("node-a removes web", "node-a removes vip");
+        assertThat(cluster.state().events())
+                .extracting(event -> event.text())
+                .containsSubsequence("remove of web requested", "remove of vip requested", "web no longer needs vip");
+    }
+
+    @Test
     void aFileWithAProblemChangesNothing() throws IOException {
         var file = Files.writeString(
                 dir.resolve("bad.ark"),

@@ -54,8 +54,7 @@ public record ChangePlan(List<Change> changes, List<Kept> kept, List<Step> steps
         definitions.createResources();
         definitions.changeResources();
         var doomed = definitions.doomed();
-        services.splitHierarchies(doomed);
-        services.stop(doomed);
+        services.splitAndStop(doomed);
         definitions.deleteResources(doomed);
         placement.failoverPolicies();
         services.leaveNodes();

@@ -103,23 +103,59 @@ final class ServiceChanges {
 
     // ---- hierarchies ----------------------------------------------------------------------------------------------
 
-    /** Nothing stops when a hierarchy is split. */
-    void splitHierarchies(SortedSet<Tag> doomed) {
+    /**
+     * Drops dependencies and stops what is meant to stop, parents first. What stays in service is split off before that. A dependency between
+     * two resources that both stop is dropped last, because it orders their stops, also after an interruption.
+     */
+    void splitAndStop(SortedSet<Tag> doomed) {
+        var parentsFirst = Hierarchies.all(state()).stream()
+                .flatMap(hierarchy -> hierarchy.restoreOrder().reversed().stream())
+                .toList();
+        var dropped = dropped(doomed);
+        var stopping = new TreeSet<Tag>();
+        for (var tag : parentsFirst) {
+            var isNeeded = Hierarchies.parents(state(), tag).stream()
+                    .filter(parent -> !dropped.contains(new Dependency(parent, tag)))
+                    .anyMatch(parent -> resource(parent).wanted() && !stopping.contains(parent));
+            if (doomed.contains(tag) || (wanted.goals().get(tag) == DesiredState.OUT_OF_SERVICE && !isNeeded)) {
+                stopping.add(tag);
+            }
+        }
+        var last = dropped.stream()
+                .filter(needs -> stopping.contains(needs.parent()) && stopping.contains(needs.child()))
+                .toList();
+        dropped.stream().filter(needs -> !last.contains(needs)).forEach(this::drop);
+        for (var tag : parentsFirst) {
+            if (doomed.contains(tag) && resource(tag).wanted()) {
+                changes.add(Change.Kind.STOP, tag, "", new Command.Remove(tag));
+            }
+        }
+        stopUnwanted();
+        last.forEach(this::drop);
+    }
+
+    private SortedSet<Dependency> dropped(SortedSet<Tag> doomed) {
+        var dropped = new TreeSet<Dependency>();
         for (var needs : state().dependencies()) {
             var isDoomed = doomed.contains(needs.parent()) || doomed.contains(needs.child());
             if (!isDoomed && wanted.dependencies().contains(needs)) {
                 continue;
             }
             if (isDoomed || surplus == Surplus.DELETE) {
-                changes.add(
-                        Change.Kind.CHANGE,
-                        needs.parent(),
-                        "no longer needs " + needs.child(),
-                        new Command.Undepend(needs.parent(), needs.child()));
+                dropped.add(needs);
             } else {
                 changes.keep(needs.parent(), "needs " + needs.child());
             }
         }
+        return dropped;
+    }
+
+    private void drop(Dependency needs) {
+        changes.add(
+                Change.Kind.CHANGE,
+                needs.parent(),
+                "no longer needs " + needs.child(),
+                new Command.Undepend(needs.parent(), needs.child()));
     }
 
     void joinHierarchies() {
@@ -231,12 +267,7 @@ final class ServiceChanges {
 
     // ---- service --------------------------------------------------------------------------------------------------
 
-    void stop(SortedSet<Tag> doomed) {
-        for (var tag : doomed) {
-            if (resource(tag).wanted()) {
-                changes.add(Change.Kind.STOP, tag, "", new Command.Remove(tag));
-            }
-        }
+    private void stopUnwanted() {
         for (var tag : List.copyOf(state().resources().keySet())) {
             if (wanted.goals().get(tag) == DesiredState.OUT_OF_SERVICE
                     && resource(tag).wanted()) {

@@ -8,6 +8,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Rejection;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.kit.PushedFile;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
@@ -152,11 +153,23 @@ final class ChangePlans {
             submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, tag, null));
         } else if (command instanceof Command.Remove(Tag tag)) {
             submitter.quietly(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
+        } else if (command instanceof Command.Undepend(Tag parent, Tag child)) {
+            submitter.quietly(command, wait, snapshot -> released(snapshot, List.of(parent, child)));
         } else if (command instanceof Command.SetMode(NodeId node, NodeMode mode) && mode == NodeMode.STANDBY) {
             submitter.quietly(command, wait, snapshot -> Progress.empty(snapshot, node));
         } else {
             submitter.quietly(command);
         }
+    }
+
+    /** The owner releases a part that was split off and is not wanted. Until then that part cannot be deleted. */
+    private static Progress released(ClusterSnapshot snapshot, List<Tag> parts) {
+        return parts.stream()
+                .filter(tag -> !snapshot.isWanted(tag)
+                        && snapshot.state().placementOf(tag).phase() == Phase.RELEASING)
+                .findFirst()
+                .map(tag -> Progress.outOfService(snapshot, tag))
+                .orElse(new Progress.Done("done"));
     }
 
     /** All have been started already; one that fails does not keep the others from being waited for. */
