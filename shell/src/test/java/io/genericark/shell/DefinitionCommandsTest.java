@@ -276,6 +276,47 @@ class DefinitionCommandsTest {
     }
 
     @Test
+    void aPlanWarnsOfAServiceThatLosesItsLastStandby() throws IOException {
+        define();
+        var file = exported();
+        Files.writeString(file, Files.readString(file).replace("node-a:1,node-b:2", "node-a:1"));
+
+        assertThat(ark("cluster", "apply", file.toString(), "--plan").err()).contains("leaves web without a standby");
+    }
+
+    /** Answers yes, after another operator has changed a policy of web. */
+    private Ran afterAnotherChange(String... args) {
+        var slow = Person.answering(question -> {
+            ok("resource", "set", "web", "--policy", "restore-timeout=777s");
+            return "y";
+        });
+        return Ran.as(slow, new SteppedTime(), dir.resolve("admin.sock"), args);
+    }
+
+    @Test
+    void aChangeKeepsWhatAnotherOperatorSetWhileItAsked() {
+        define();
+
+        var ran = afterAnotherChange("resource", "set", "web", "port=81", "--policy", "check-interval=3s", "--now");
+
+        assertThat(ran.code()).as(ran.err()).isZero();
+        assertThat(ark("cluster", "export").out()).contains("restore-timeout=777s", "check-interval=3s");
+    }
+
+    @Test
+    void aPlanIsRefusedWhenTheClusterChangedWhileItAsked() throws IOException {
+        define();
+        var file = exported();
+        Files.writeString(
+                file, Files.readString(file).replace("port=80", "port=81").replace("failures=3", "failures=2"));
+
+        var ran = afterAnotherChange("cluster", "apply", file.toString(), "--now");
+
+        assertThat(ran.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(ark("cluster", "export").out()).contains("restore-timeout=777s", "port=80");
+    }
+
+    @Test
     void aFileWithAProblemChangesNothing() throws IOException {
         var file = Files.writeString(
                 dir.resolve("bad.ark"),

@@ -1,12 +1,17 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.core.Message;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.definition.Change;
+import io.genericark.shell.definition.ChangePlan;
 import io.genericark.shell.definition.ChangePlan.NewParameters;
+import io.genericark.shell.definition.Definition;
 import io.genericark.shell.definition.Surplus;
 import io.genericark.shell.line.WrittenCommand;
+import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.nio.file.Path;
@@ -59,24 +64,48 @@ final class ClusterApplyCommand implements Callable<Integer> {
         var snapshot = ark.node().snapshot();
         Plans.requireQuorum(snapshot);
         var wanted = DefinitionFile.read(file, snapshot, new InMemoryKits(ark.node(), kits(snapshot)), grammar);
-        var changes = ChangePlans.find(
-                snapshot,
-                wanted,
-                delete ? Surplus.DELETE : Surplus.KEEP,
-                now ? NewParameters.NOW : NewParameters.AT_NEXT_RESTORE);
+        var changes = find(snapshot, wanted);
         var plans = new ChangePlans(ark, file.toString(), again());
         if (plan) {
+            warn(snapshot, changes);
             return plans.print(snapshot, changes);
         }
         var text = plans.text(changes).stripTrailing();
         if (!text.isEmpty()) {
             ark.tell(text);
         }
-        if (changes.interrupts() && !yes && !ark.console().confirms("Continue?")) {
-            ark.tell("nothing was done");
-            return Exit.FAILED.code();
+        warn(snapshot, changes);
+        if (changes.interrupts() && !yes) {
+            if (!ark.console().confirms("Continue?")) {
+                ark.tell("nothing was done");
+                return Exit.FAILED.code();
+            }
+            requireUnchanged(changes, wanted);
         }
         return plans.make(snapshot, changes, wait);
+    }
+
+    private ChangePlan find(ClusterSnapshot snapshot, Definition wanted) {
+        return ChangePlans.find(
+                snapshot,
+                wanted,
+                delete ? Surplus.DELETE : Surplus.KEEP,
+                now ? NewParameters.NOW : NewParameters.AT_NEXT_RESTORE);
+    }
+
+    private void warn(ClusterSnapshot snapshot, ChangePlan changes) {
+        new Plans(ark)
+                .warn(snapshot, changes.changes().stream().map(Change::command).toList());
+    }
+
+    /** Another operator may have changed something while the question was open, and the plan would undo it unseen. */
+    private void requireUnchanged(ChangePlan shown, Definition wanted) {
+        if (!find(ark.node().snapshot(), wanted).changes().equals(shown.changes())) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "the cluster has changed since this plan was made. Nothing was done. Next: {}", again()));
+        }
     }
 
     /** A resource that exists may have a kit that this node lacks. */

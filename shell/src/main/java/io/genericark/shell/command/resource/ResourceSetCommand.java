@@ -102,6 +102,11 @@ final class ResourceSetCommand implements Callable<Integer> {
         if (refused.isPresent()) {
             return refused.get().code();
         }
+        if (!yes && !policy.isEmpty()) {
+            // a command carries a whole policy, and another operator may have changed it while the question was open
+            var current = ark.node().snapshot();
+            changes = changes(current, Lookup.resource(current, tag));
+        }
         var submitter = new CommandSubmitter(ark);
         changes.forEach(restart ? submitter::quietly : submitter::now);
         PasswordHints.of(tag, parameters).forEach(ark::tell);
