@@ -2,10 +2,13 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.AdminReply;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Console.Person;
@@ -462,6 +465,48 @@ class DefinitionCommandsTest {
         assertThat(onOther("cluster", "restore", file.toString(), "--merge", "--node", "node-a=node-x")
                         .err())
                 .contains("this cluster has no node node-x", "--node node-a=NODE");
+    }
+
+    @Test
+    void aServiceWithReplicatedDataIsLeftForAnOperatorToStart() {
+        define();
+        var file = dir.resolve("demo.backup").toString();
+        ok("cluster", "backup", file);
+        var replicating = new AdminReply.Kit(
+                "ec2-routetable",
+                "0.1",
+                "",
+                "",
+                List.of("DATA_CHECK"),
+                List.of(),
+                Samples.KITS.kits().getLast().parameters(),
+                10_000,
+                10_000,
+                5_000,
+                10_000,
+                0);
+        other.kits = new AdminReply.KitList(List.of(Samples.KITS.kits().getFirst(), replicating), List.of(), List.of());
+
+        var restored = onOther("cluster", "restore", file, "--yes");
+
+        assertThat(restored.code()).as(restored.err()).isZero();
+        assertThat(restored.err()).contains("ark restore web --on NODE");
+        assertThat(other.state().resources()).containsKeys(WEB, VIP);
+        assertThat(other.state().placementOf(WEB).phase()).isEqualTo(Phase.OUT);
+    }
+
+    @Test
+    void fencingIsRestoredOnlyOnRequest() {
+        cluster.submit(new Command.SetFencing(
+                new FencingSettings("power", FencingMode.AFTER, 600_000, new TreeMap<>(), new TreeMap<>())));
+        var file = dir.resolve("demo.backup").toString();
+        ok("cluster", "backup", file);
+
+        assertThat(onOther("cluster", "restore", file, "--yes").err()).contains("fencing with power is not restored");
+        assertThat(other.state().fencing()).isNull();
+
+        onOther("cluster", "restore", file, "--yes", "--fencing");
+        assertThat(other.state().fencing()).isNotNull();
     }
 
     @Test

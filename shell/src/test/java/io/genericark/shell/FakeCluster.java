@@ -69,6 +69,9 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     Owners owners = Owners.AT_ONCE;
 
+    /** The kits of the answering node. */
+    volatile AdminReply.KitList kits = Samples.KITS;
+
     /** What the rehearsals of each node find. */
     final Map<NodeId, RehearsalFindings> findings = new ConcurrentHashMap<>();
 
@@ -194,7 +197,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Rehearse(NodeId node, var tags) -> rehearsed(node, log -> rehearse(log, node, tags));
             case AdminRequest.AcceptRehearsal(NodeId node, var tags) -> rehearsed(node, log -> log.accepting(tags));
             case AdminRequest.Rehearsals(NodeId node) -> rehearsed(node, log -> log);
-            case AdminRequest.Kits kits -> Samples.KITS;
+            case AdminRequest.Kits _ -> kits;
             case AdminRequest.PushKit push -> new AdminReply.Submitted(push(push));
             case AdminRequest.OneKit(String name) -> Samples.oneKit(name);
             case AdminRequest.KitFiles files -> Samples.KIT_FILES;

@@ -10,6 +10,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeMode;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -83,6 +84,18 @@ public record Definition(
         return resource.withNodeParameters(ofNodes)
                 .with(DesiredState.OUT_OF_SERVICE)
                 .with(Monitoring.ON);
+    }
+
+    /** The same definition, which neither starts nor stops these resources. */
+    public Definition leavingOpen(Collection<Tag> tags) {
+        var fewer = new TreeMap<>(goals);
+        tags.forEach(fewer::remove);
+        return new Definition(pushed, resources, dependencies, fewer, monitoring, modes, rules, fencing);
+    }
+
+    /** The same definition, which leaves fencing open. */
+    public Definition withoutFencing() {
+        return new Definition(pushed, resources, dependencies, goals, monitoring, modes, rules, null);
     }
 
     /**

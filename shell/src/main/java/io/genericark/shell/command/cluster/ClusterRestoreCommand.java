@@ -3,7 +3,12 @@ package io.genericark.shell.command.cluster;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command.UnpushKit;
+import io.genericark.core.resource.DependencyGraph;
+import io.genericark.core.resource.DesiredState;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.KitCompatibility;
 import io.genericark.core.state.NodeRole;
 import io.genericark.shell.backup.Backup;
 import io.genericark.shell.backup.Backup.SavedKit;
@@ -28,14 +33,18 @@ import io.genericark.shell.view.Names;
 import io.genericark.text.UnknownEncodingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,7 +54,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description =
                 "Brings back a cluster from a backup: installs its script kits on the nodes, creates its resources, and"
-                        + " starts those that were in service. Shows the plan and asks first.")
+                        + " starts those that were in service, except those with replicated data. Shows the plan and asks first.")
 final class ClusterRestoreCommand implements Callable<Integer> {
     /** A kit to be installed, and the nodes that lack it or have another version. */
     private record Installation(SavedKit kit, List<NodeId> missing, List<NodeId> differing) {}
@@ -64,6 +73,11 @@ final class ClusterRestoreCommand implements Callable<Integer> {
 
     @Option(names = "--merge", description = "accept that the cluster has resources; the backup overrides them")
     private boolean merge;
+
+    @Option(
+            names = "--fencing",
+            description = "also restore the fencing settings, which name the machines of the backup")
+    private boolean fencing;
 
     @Option(names = "--plan", description = "only show what would happen; exit code 10 if anything would change")
     private boolean plan;
@@ -85,13 +99,16 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         var snapshot = ark.node().snapshot();
         Plans.requireQuorum(snapshot);
         requireEmpty(snapshot);
-        var wanted = definition(backup, snapshot);
+        var wanted = withChosenFencing(definition(backup, snapshot), snapshot);
         var kits = installations(backup, snapshot);
-        var changes = find(snapshot, wanted);
+        var arriving = kits.stream().map(each -> each.kit().name()).collect(Collectors.toSet());
+        var unstarted = unstarted(snapshot, wanted, arriving);
+        var changes = find(snapshot, wanted.leavingOpen(members(unstarted)));
         var plans = new ChangePlans(ark, file.toString(), again());
         if (plan) {
             tell(backup, kits, wanted);
             var code = plans.print(snapshot, changes);
+            tellUnstarted(unstarted, wanted);
             return kits.isEmpty() ? code : Exit.HAS_CHANGES.code();
         }
         tell(backup, kits, wanted);
@@ -102,7 +119,78 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         }
         install(kits, wanted);
         var now = ark.node().snapshot();
-        return plans.make(now, find(now, wanted), wait);
+        var left = unstarted(now, wanted, Set.of());
+        var code = plans.make(now, find(now, wanted.leavingOpen(members(left))), wait);
+        tellUnstarted(left, wanted);
+        return code;
+    }
+
+    /** The settings name machines, and those of the backup may be gone, or in production in another cluster. */
+    private Definition withChosenFencing(Definition saved, ClusterSnapshot snapshot) {
+        var settings = saved.fencing();
+        var present = snapshot.state().fencing();
+        if (fencing
+                || settings == null
+                || (present != null && present.settings().equals(settings))) {
+            return saved;
+        }
+        ark.tell(Message.of(
+                "note: fencing with {} is not restored, because its settings name the machines of the backup. Next:"
+                        + " ark cluster set fencing {}; or, on the same machines, add --fencing",
+                settings.kit(),
+                settings.kit()));
+        return saved.withoutFencing();
+    }
+
+    /**
+     * The hierarchies that an operator has to start, because a backup does not know which copy of their data is current.
+     *
+     * @param arriving kits that are not installed yet; they are judged afterwards
+     */
+    private List<Hierarchy> unstarted(ClusterSnapshot snapshot, Definition wanted, Set<String> arriving) {
+        var graph = DependencyGraph.of(wanted.dependencies());
+        var replicates = new HashMap<String, Boolean>();
+        return wanted.resources().values().stream()
+                .filter(resource -> wanted.goals().get(resource.tag()) == DesiredState.IN_SERVICE)
+                .filter(resource -> resource.priorities().size() != 1)
+                .filter(resource -> !snapshot.isWanted(resource.tag())
+                        && snapshot.state().dataOf(resource.tag()).copies().isEmpty())
+                .filter(resource -> replicates.computeIfAbsent(resource.kit(), kit -> mayReplicate(kit, arriving)))
+                .map(resource -> graph.hierarchy(resource.tag()))
+                .distinct()
+                .toList();
+    }
+
+    /** A kit that this node lacks may have a data check, too. */
+    private boolean mayReplicate(String name, Set<String> arriving) {
+        try {
+            return ark.node().kitsToUse(name).kits().stream()
+                    .filter(kit -> kit.name().equals(name))
+                    .findFirst()
+                    .map(kit -> kit.abilities().contains("DATA_CHECK"))
+                    .orElse(!arriving.contains(KitCompatibility.bare(name)));
+        } catch (CommandFailure e) {
+            if (e.exit() == Exit.UNREACHABLE) {
+                return true; // no kit-host answers here, as on a witness
+            }
+            throw e;
+        }
+    }
+
+    private static List<Tag> members(List<Hierarchy> hierarchies) {
+        return hierarchies.stream().flatMap(each -> each.members().stream()).toList();
+    }
+
+    private void tellUnstarted(List<Hierarchy> hierarchies, Definition wanted) {
+        var graph = DependencyGraph.of(wanted.dependencies());
+        Predicate<Tag> ran = tag -> wanted.goals().get(tag) == DesiredState.IN_SERVICE;
+        members(hierarchies).stream()
+                .filter(tag -> ran.test(tag) && graph.parents(tag).stream().noneMatch(ran))
+                .forEach(root -> ark.tell(Message.of(
+                        "note: {} is not started, because it may have replicated data, and the backup does not know which"
+                                + " copy is current. Next, with the node that ran it last: ark restore {} --on NODE",
+                        root,
+                        root)));
     }
 
     private static ChangePlan find(ClusterSnapshot snapshot, Definition wanted) {
@@ -261,6 +349,9 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         places.forEach((old, next) -> command.option("--node", old + "=" + next));
         if (merge) {
             command.word("--merge");
+        }
+        if (fencing) {
+            command.word("--fencing");
         }
         return command.toString();
     }
