@@ -9,6 +9,8 @@ import io.genericark.core.resource.Dependency;
 import io.genericark.shell.session.Console.Person;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,21 @@ class DependTest extends WithWebService {
         assertThat(cluster.state().placementOf(WEB)).isEqualTo(before);
         assertThat(Objects.requireNonNull(cluster.state().resources().get(DISK)).wanted())
                 .isFalse();
+    }
+
+    @Test
+    void aDefinitionAddsTheDependencyOnlyWhenTheChildRuns() throws IOException {
+        var file = Files.writeString(
+                dir.resolve("cluster.ark"),
+                ark("cluster export").out().replace("remove disk\n", "resource depend web disk\n"));
+        cluster.owners = FakeCluster.Owners.NEVER;
+
+        assertThat(ark("cluster apply " + file + " --timeout 1s").code()).isEqualTo(Exit.WAITED_TOO_LONG.code());
+        assertThat(cluster.state().dependencies()).doesNotContain(new Dependency(WEB, DISK));
+
+        cluster.owners = FakeCluster.Owners.AT_ONCE;
+        assertThat(ark("cluster apply " + file).code()).isZero();
+        assertThat(cluster.state().dependencies()).contains(new Dependency(WEB, DISK));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.genericark.core.rules.Candidates;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import io.genericark.shell.dryrun.ChildStart;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -162,12 +163,20 @@ final class ServiceChanges {
         for (var needs : wanted.dependencies()) {
             if (!state().dependencies().contains(needs)) {
                 bringTogether(needs);
+                startChild(needs);
                 changes.add(
                         Change.Kind.CHANGE,
                         needs.parent(),
                         "needs " + needs.child(),
                         new Command.Depend(needs.parent(), needs.child()));
             }
+        }
+    }
+
+    private void startChild(Dependency needs) {
+        if (ChildStart.isNeeded(state(), needs)) {
+            ChildStart.command(state(), needs)
+                    .ifPresent(restore -> changes.add(Change.Kind.START, needs.child(), "on " + restore.on(), restore));
         }
     }
 

@@ -149,6 +149,8 @@ final class ChangePlans {
             new KitLoading(ark, wait).await(push.name(), push.to());
         } else if (command instanceof Command.Switchover(Tag tag, NodeId to, String _, KitOverride _)) {
             submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
+        } else if (command instanceof Command.Restore restore && restore.on() != null) {
+            submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, restore.tag(), restore.on()));
         } else if (command instanceof Command.Restart(Tag tag)) {
             submitter.quietly(command, wait, snapshot -> Progress.toService(snapshot, tag, null));
         } else if (command instanceof Command.Remove(Tag tag)) {

@@ -4,7 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Dependency;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
@@ -12,7 +12,7 @@ import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
-import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.ChildStart;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -46,9 +46,10 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
         var depend = new Command.Depend(parent, child);
         var snapshot = ark().node().snapshot();
         var owner = snapshot.state().placementOf(parent).owner();
-        if (owner != null && isAtRisk(snapshot)) {
+        var needs = new Dependency(parent, child);
+        if (owner != null && ChildStart.isNeeded(snapshot.state(), needs)) {
             Plans.requirePossible(snapshot, List.of(depend));
-            if (wait.waits() && canStartAlone(snapshot, owner)) {
+            if (wait.waits() && ChildStart.command(snapshot.state(), needs).isPresent()) {
                 startChild(snapshot, owner);
             } else if (!yes) {
                 ark().tell(Message.of("{} starts on {}. If that fails, {} stops there, too", child, owner, parent));
@@ -61,26 +62,6 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
         return new CommandSubmitter(ark()).now(depend);
     }
 
-    /** True when a running service would come to need what has yet to start. */
-    private boolean isAtRisk(ClusterSnapshot snapshot) {
-        var state = snapshot.state();
-        return state.resources().containsKey(child)
-                && snapshot.isWanted(parent)
-                && state.placementOf(parent).phase() == Phase.PLACED
-                && snapshot.stateOf(parent).inService()
-                && !snapshot.stateOf(child).inService();
-    }
-
-    private boolean canStartAlone(ClusterSnapshot snapshot, NodeId owner) {
-        var state = snapshot.state();
-        var dryRun = new DryRun(state, snapshot.nowMillis()).submit(new Command.Restore(child, owner));
-        return dryRun.refusal() == null
-                && !Hierarchies.of(state, parent).members().contains(child)
-                && owner.equals(dryRun.state().placementOf(child).owner())
-                && dryRun.state().placementOf(parent).phase() == Phase.PLACED;
-    }
-
-    /** Until the dependency exists, a failure of the child is its own. */
     private void startChild(ClusterSnapshot before, NodeId owner) throws InterruptedException {
         var submitter = new CommandSubmitter(ark());
         try {
