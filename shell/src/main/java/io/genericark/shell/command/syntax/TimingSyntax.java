@@ -12,7 +12,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The cluster's timing as people write it: {@code wan}, or {@code lease=4s fence=1s}. */
 public final class TimingSyntax {
     public static final String KNOWN =
-            "a profile (default, fast, wan), or any of heartbeat=250ms lease=1500ms fence=500ms drift=0.01";
+            "a profile (default, fast, wan, store), or any of heartbeat=250ms lease=1500ms fence=500ms drift=0.01";
 
     private static final long PPM = 1_000_000;
 
