@@ -102,7 +102,7 @@ public final class DryRun {
     }
 
     private void finishReleases() {
-        for (var round = 0; round < ROUNDS; round++) {
+        for (var pass = 0; pass < MAX_PASSES; pass++) {
             var released = new ArrayList<Command>();
             state.placements().forEach((key, placement) -> {
                 var owner = placement.owner();
