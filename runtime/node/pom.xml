@@ -24,6 +24,7 @@
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-store</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-admin</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-base</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-host</artifactId><scope>test</scope></dependency><!-- KitHostRenewalTest starts one -->
   </dependencies>
 
   <build>
