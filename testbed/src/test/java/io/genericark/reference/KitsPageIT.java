@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.authoring.Scratch;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Loads the shipped scripts and the jars of the distribution in a kit-host. */
+@Tag("alone") // loads every Python kit, each within a deadline
 class KitsPageIT {
     @Test
     void theKitsPageIsCurrent() throws Exception {

@@ -31,6 +31,7 @@ class ConsensusPortIT {
 
     @Test
     @Tag("safety")
+    @Tag("alone") // a node closes a handshake that takes too long
     void onlyWhoeverHasAClusterKeyIsAnswered(TestCluster cluster) throws Exception {
         var key = keysOf(cluster.nodes().getFirst()).getFirst();
         var nodes = ClusterKeys.of(key);

@@ -29,7 +29,6 @@ class RollingUpgradeIT {
     private Path directory;
 
     @Test
-    @Tag("safety")
     void theServiceMovesOnceWhileAllNodesAreUpgradedAndOneOfThemGoesBack() throws Exception {
         var earlier =
                 Optional.of(EarlierBuild.classPath(OLDEST, Files.createDirectories(directory.resolve("earlier"))));

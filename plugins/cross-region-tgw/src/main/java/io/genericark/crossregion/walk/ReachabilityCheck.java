@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param owner the interface that the VIP should reach, for messages
  * @param ports for which security groups and network ACLs were checked
- * @param paths the path there and back for each source
+ * @param ways the path there and back for each source
  */
 public record ReachabilityCheck(CidrBlock vip, String owner, List<PortRange> ports, List<PacketPath> ways) {
     /** Copies. */
