@@ -41,7 +41,8 @@ class DistributionIT {
         try (var kits = Files.newDirectoryStream(dist.resolve("plugins"), "*-" + version + ".jar")) {
             for (var file : kits) {
                 try (var jar = new JarFile(file.toFile())) {
-                    versions.add(jar.getManifest().getMainAttributes().getValue("Plugin-Version"));
+                    var manifest = Objects.requireNonNull(jar.getManifest());
+                    versions.add(String.valueOf(manifest.getMainAttributes().getValue("Plugin-Version")));
                 }
             }
         }

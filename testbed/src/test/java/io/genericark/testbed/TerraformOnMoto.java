@@ -59,7 +59,7 @@ final class TerraformOnMoto implements AutoCloseable {
     }
 
     private boolean accepts() throws IOException {
-        try (var socket = new Socket(InetAddress.getByName("127.0.0.1"), port)) {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
         }
     }

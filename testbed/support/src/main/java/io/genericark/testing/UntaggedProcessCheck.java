@@ -25,7 +25,7 @@ public final class UntaggedProcessCheck implements BeforeAllCallback, AfterEachC
         if (Prerequisites.areMandatory()) {
             STARTS.setLevel(Level.FINE);
             STARTS.setFilter(start -> {
-                STARTED.add(start.getMessage());
+                STARTED.add(String.valueOf(start.getMessage()));
                 return false;
             });
         }
