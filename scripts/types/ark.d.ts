@@ -12,7 +12,7 @@ declare namespace ark {
     version?: string;
     /** Permissions. A kit without this field may do everything except use secrets. */
     needs?: Need[];
-    /** Whether its checks ask AWS or another machine: one that times out then does not count as unanswered. */
+    /** Whether its checks ask AWS or another machine: a timeout or a refused connection is then unknown. */
     remote?: boolean;
     /** False if its database cannot wait for standbys: the synchronous modes of replication are then refused. */
     synchronous?: boolean;
@@ -95,6 +95,8 @@ declare namespace ark {
 
   interface KitError extends Error {
     kind: Kind;
+    /** The result of a check that does not catch this error; without it, the result is unknown. */
+    health?: 'failed' | 'unanswered';
   }
 
   interface Peer {
@@ -116,6 +118,11 @@ declare namespace ark {
     input?: string;
     /** Other resources use what it leaves running, so that outlives the `remove` of this resource. */
     shared?: boolean;
+  }
+
+  interface SpawnOptions extends Omit<ExecOptions, 'timeout' | 'input'> {
+    /** A file to which its output is appended. */
+    log?: string;
   }
 
   interface ExecResult {
@@ -206,6 +213,8 @@ declare namespace ark {
     warn(text: string): void;
     readonly KitError: new (kind: Kind, message: string) => KitError;
     exec(argv: (string | number)[], options?: ExecOptions): ExecResult;
+    /** Starts a program that keeps running, and returns its process id. */
+    spawn(argv: (string | number)[], options?: SpawnOptions): number;
     processes(which: { tag?: string; pidFile?: string; name?: string; user?: string }): Process[];
     kill(pid: number, signal?: 'TERM' | 'KILL' | 'HUP' | 'INT' | 'QUIT' | 'USR1' | 'USR2' | 'CONT' | 'STOP' | 'WINCH'): boolean;
     readFile(path: string): string | null;

@@ -33,6 +33,7 @@ class Kit(TypedDict, total=False):
     summary: str
     version: str
     needs: List[Need]
+    python: Literal["system"]
     remote: bool
     synchronous: bool
     timeouts: Dict[str, str]
@@ -96,6 +97,7 @@ class PrimaryStatus(TypedDict):
 
 class KitError(Exception):
     kind: Kind
+    health: Optional[Literal["failed", "unanswered"]]
     def __init__(self, kind: Kind, message: str) -> None: ...
 
 # Fields of results are attributes and keys: result.ok, result["ok"].
@@ -182,6 +184,16 @@ class Context:
         input: str = ...,
         shared: bool = ...,
     ) -> ExecResult: ...
+    def spawn(
+        self,
+        argv: Sequence[Word],
+        log: Optional[str] = ...,
+        user: Optional[str] = ...,
+        cwd: Optional[str] = ...,
+        env: Optional[Mapping[str, str]] = ...,
+        secret_env: Optional[Mapping[str, str]] = ...,
+        shared: bool = ...,
+    ) -> int: ...
     def processes(
         self,
         tag: Optional[str] = ...,

@@ -8,10 +8,12 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.KitReport;
 import io.genericark.core.resource.ResourceState;
+import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Console.Person;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -211,6 +213,23 @@ class CommandLineTest {
         assertThat(ark("kit", "list", "--nodes").out()).contains("web             1.0 3f2a..");
         assertThat(ark("kit", "unpush", "web.sh").code()).isZero();
         assertThat(ark("kit", "unpush", "web.sh").code()).isEqualTo(Exit.NOT_FOUND.code());
+    }
+
+    @Test
+    void aPushAsksBeforeItReplacesTheChangesOfAnotherNode() {
+        cluster.edited =
+                new AdminReply.KitEdited(new TreeMap<>(Map.of(FakeCluster.A, List.of("web.sh"))), new TreeMap<>());
+
+        var unasked = ark("kit", "push", "web.sh");
+        assertThat(unasked.code()).isEqualTo(Exit.USAGE.code());
+        assertThat(unasked.err()).contains("node-a has changes that this node lacks, in web.sh", "pass --yes");
+        var declined = Ran.as(Console.Person.answering(_ -> "n"), new SteppedTime(), socket(), "kit", "push", "web.sh");
+        assertThat(declined.code()).isEqualTo(Exit.FAILED.code());
+        assertThat(cluster.overwritten).isEmpty();
+        assertThat(cluster.state().kits().pushed()).isEmpty();
+
+        assertThat(ark("kit", "push", "web.sh", "--yes").code()).isZero();
+        assertThat(cluster.overwritten).containsExactly(FakeCluster.A);
     }
 
     @Test

@@ -85,6 +85,12 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     /** What the answering node was started with. */
     volatile String configurationFile = "";
 
+    /** What a push would replace. */
+    volatile AdminReply.KitEdited edited = AdminReply.KitEdited.nowhere();
+
+    /** Where a client has allowed that. */
+    final Set<NodeId> overwritten = ConcurrentHashMap.newKeySet();
+
     volatile Runnable onRepair = () -> {};
 
     /** What reaches the log just before the next command of a client. */
@@ -216,6 +222,21 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Rehearsals(NodeId node) -> rehearsed(node, log -> log);
             case AdminRequest.Kits _ -> kits;
             case AdminRequest.PushKit push -> new AdminReply.Submitted(push(push));
+            case AdminRequest.ReviewPush review -> {
+                overwritten.addAll(review.overwrite());
+                yield edited;
+            }
+            case AdminRequest.KitEdits _ -> edited;
+            case AdminRequest.RunKit run ->
+                new AdminReply.KitRan(
+                        "UNKNOWN",
+                        run.action() + " of " + run.tag() + " threw",
+                        "",
+                        7,
+                        List.of(
+                                new AdminReply.KitLogLine("TRACE", "ctx.gate() = null"),
+                                new AdminReply.KitLogLine("DEBUG", "at check (web.js:3)")),
+                        List.of());
             case AdminRequest.OneKit(String name) -> Samples.oneKit(name);
             case AdminRequest.KitFiles files -> Samples.KIT_FILES;
             case AdminRequest.InstallKit install -> new AdminReply.Submitted(install(install));

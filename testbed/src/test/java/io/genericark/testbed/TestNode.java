@@ -43,6 +43,7 @@ final class TestNode {
     private final TextFile guardLog;
     private Optional<String> build = Optional.empty();
     private List<String> machine = List.of();
+    private Optional<Path> launcher = Optional.empty();
     private Map<String, String> awsVariables = Map.of();
     private final Map<String, String> variables = new HashMap<>();
     private @Nullable Process process;
@@ -115,6 +116,11 @@ final class TestNode {
         machine = List.copyOf(command);
     }
 
+    /** From its next start on, the launcher of this installation starts it. */
+    void runInstalled(Path ark) {
+        launcher = Optional.of(ark);
+    }
+
     /** Instead of the variables that this process has for AWS, from the next start on. */
     void awsVariables(Map<String, String> variables) {
         awsVariables = Map.copyOf(variables);
@@ -151,6 +157,10 @@ final class TestNode {
                 "agent",
                 "--config",
                 home.resolve("node.conf").toString()));
+        launcher.ifPresent(ark -> {
+            command.subList(0, command.indexOf("agent")).clear();
+            command.addFirst(ark.toString());
+        });
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
@@ -327,7 +337,7 @@ final class TestNode {
         }
     }
 
-    private Path adminSocket() {
+    Path adminSocket() {
         return home.resolve("run").resolve("admin.sock");
     }
 

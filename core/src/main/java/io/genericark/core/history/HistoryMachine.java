@@ -23,6 +23,7 @@ public final class HistoryMachine {
         var step = new HistoryStep(open, applied);
         NodeOperations.derive(step);
         ServiceOperations.derive(step);
+        KitEdits.derive(step); // last, so that the other operations have the ids that earlier versions give them
         FailedChecks.note(step);
         return step.update();
     }

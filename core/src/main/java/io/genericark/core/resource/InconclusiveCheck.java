@@ -26,7 +26,12 @@ public final class InconclusiveCheck {
     }
 
     private static boolean isNoted(String note) {
-        return note.startsWith(UNKNOWN) || isUnanswered(note);
+        return isUnknown(note) || isUnanswered(note);
+    }
+
+    /** True for the note of a check that could not be made. */
+    public static boolean isUnknown(String note) {
+        return note.startsWith(UNKNOWN);
     }
 
     static boolean isUnanswered(String note) {

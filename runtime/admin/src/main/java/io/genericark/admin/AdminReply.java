@@ -5,6 +5,7 @@ import io.genericark.api.Traceable.Trace;
 import io.genericark.audit.AuditEntry;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.Operation;
@@ -17,6 +18,7 @@ import io.genericark.timing.Delays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A node's reply. */
@@ -106,6 +108,35 @@ public sealed interface AdminReply {
             leftOut = List.copyOf(leftOut);
         }
     }
+
+    /**
+     * The changes that a push would replace.
+     *
+     * @param files the paths, for each node that has any
+     * @param unknown the running nodes that did not say, with the reason
+     */
+    record KitEdited(SortedMap<NodeId, List<String>> files, SortedMap<NodeId, String> unknown) implements AdminReply {
+        public static KitEdited nowhere() {
+            return new KitEdited(new TreeMap<>(), new TreeMap<>());
+        }
+    }
+
+    /**
+     * One traced action.
+     *
+     * @param answer what it has returned in addition to its outcome
+     */
+    record KitRan(
+            String outcome, String reason, String warning, long tookMillis, List<KitLogLine> log, List<String> answer)
+            implements AdminReply {
+        public KitRan {
+            log = List.copyOf(log);
+            answer = List.copyOf(answer);
+        }
+    }
+
+    /** @param level TRACE for a call of {@code ctx}, DEBUG for a line of a call stack, else that of the kit's log */
+    record KitLogLine(String level, String text) {}
 
     /** A script kit with everything that it may import. */
     record KitWithFiles(String name, String version, List<PushedFile> files) {

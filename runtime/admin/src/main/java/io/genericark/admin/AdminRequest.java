@@ -7,6 +7,7 @@ import io.genericark.core.history.OperationId;
 import io.genericark.core.kit.PushedFile;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import org.slf4j.event.Level;
 
@@ -105,6 +106,32 @@ public sealed interface AdminRequest {
             helpers = List.copyOf(helpers);
         }
     }
+
+    /**
+     * Which changes of other nodes a push would replace. Without this step, a node that has changed a file does not write the push.
+     *
+     * @param overwrite the nodes on which the push may replace them
+     */
+    record ReviewPush(PushKit push, SortedSet<NodeId> overwrite) implements AdminRequest {}
+
+    /**
+     * The same question from the pushing node to one node.
+     *
+     * @param files the hash of each file of the push, by its path
+     * @param base the hashes that these files had when the pushing node last took part in a push
+     * @param overwrite whether the next push of the kit may replace what is found
+     */
+    record KitEdits(
+            NodeId node, String kit, SortedMap<String, String> files, SortedMap<String, String> base, boolean overwrite)
+            implements ToNode {}
+
+    /**
+     * Run an action that changes nothing for a resource on this node, with a trace.
+     *
+     * @param action its name, such as {@code quickCheck}
+     * @param timeoutMillis 0 for that of the resource's policy
+     */
+    record RunKit(Tag tag, String action, long timeoutMillis) implements AdminRequest {}
 
     /** The script kits of this node with their files, as they are on the disk now. */
     record KitFiles() implements AdminRequest {}

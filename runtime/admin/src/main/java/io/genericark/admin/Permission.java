@@ -47,6 +47,9 @@ enum Permission {
                     case AdminRequest.Submit r -> false;
                     case AdminRequest.OneKit r -> false;
                     case AdminRequest.PushKit r -> false;
+                    case AdminRequest.ReviewPush r -> false;
+                    case AdminRequest.KitEdits r -> false;
+                    case AdminRequest.RunKit r -> false;
                     case AdminRequest.KitFiles r -> false;
                     case AdminRequest.InstallKit r -> false;
                     case AdminRequest.Inspect r -> false;

@@ -12,10 +12,12 @@ import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -25,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * A kit-host without node and cluster, for testing kits. Its methods wait for the answer. Its actions may write until
@@ -36,6 +39,7 @@ public final class TrialHost implements AutoCloseable {
 
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration AFTER_A_TIMEOUT = Duration.ofSeconds(30);
+    private static final int LOAD_ATTEMPTS = 3;
     private static final Duration END = Duration.ofSeconds(10);
     private static final Duration LONGEST_CALL = Duration.ofSeconds(1);
 
@@ -53,8 +57,20 @@ public final class TrialHost implements AutoCloseable {
      * @param directory where it keeps the output of scripts, release steps and the state of resources
      * @param guard the mark that it and everything that it starts carries
      * @param python the interpreter for Python files
+     * @param wanted the kits or files to load; empty for all
      */
-    public record Place(Path scripts, Path plugins, Path secrets, Path directory, ProcessMarker guard, Python python) {
+    public record Place(
+            Path scripts,
+            Path plugins,
+            Path secrets,
+            Path directory,
+            ProcessMarker guard,
+            Python python,
+            Set<String> wanted) {
+
+        public Place {
+            wanted = Set.copyOf(wanted);
+        }
 
         /** A place with a unique mark. */
         public static Place of(Path scripts, Path plugins, Path secrets, Path directory) {
@@ -64,7 +80,25 @@ public final class TrialHost implements AutoCloseable {
         /** The same with another interpreter for Python files. */
         public static Place of(Path scripts, Path plugins, Path secrets, Path directory, Python python) {
             ProcessMarker guard = new ProcessMarker("ARK_GUARD", "trial-" + UUID.randomUUID());
-            return new Place(scripts, plugins, secrets, directory, guard, python);
+            return new Place(scripts, plugins, secrets, directory, guard, python, Set.of());
+        }
+
+        /** The same place, of which only these kits or files are loaded. */
+        public Place only(Set<String> kits) {
+            return new Place(scripts, plugins, secrets, directory, guard, python, kits);
+        }
+
+        /** The same place with a mark that its directory determines, so that a later trial there finds what this one has left running. */
+        public Place resumable() {
+            UUID id = UUID.nameUUIDFromBytes(directory.toString().getBytes(StandardCharsets.UTF_8));
+            return new Place(
+                    scripts,
+                    plugins,
+                    secrets,
+                    directory,
+                    new ProcessMarker(guard.name(), "trial-" + id),
+                    python,
+                    wanted);
         }
 
         /** The node's name, as kits see it. */
@@ -99,7 +133,7 @@ public final class TrialHost implements AutoCloseable {
                         new HostSettings(
                                 place.node(),
                                 List.of(),
-                                ScriptDirectories.only(place.scripts()),
+                                new ScriptDirectories(place.scripts(), Optional.empty(), place.wanted()),
                                 PluginDirectories.only(place.plugins()),
                                 place.work(),
                                 place.releaseDir(),
@@ -132,6 +166,17 @@ public final class TrialHost implements AutoCloseable {
     /** Waits until the kits are loaded, and returns them. */
     public FromHost.Ready ready() throws Lost, InterruptedException {
         return await(heard.ready, START);
+    }
+
+    /** Describes one kit, also one that is made on demand. At most once. */
+    public FromHost.Described describe(String kit) throws Lost, InterruptedException {
+        client.describeKit(1, kit);
+        return await(heard.described, START);
+    }
+
+    /** From now on passes on what kits log, on another thread. */
+    public void onLog(Consumer<FromHost.LogLine> listener) {
+        heard.listener = listener;
     }
 
     /** Allows actions to write for this time; zero revokes the permission. */
@@ -173,6 +218,16 @@ public final class TrialHost implements AutoCloseable {
         await(heard.death, END);
     }
 
+    /** Closes it without ending what it has put in service. Waits until the processes of running actions are gone. */
+    public void leave() {
+        leavesService = true;
+        client.end();
+        var _ = heard.death
+                .copy()
+                .completeOnTimeout("", END.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
     private <T> T await(CompletableFuture<T> answer, Duration longest) throws Lost, InterruptedException {
         var _ = heard.death.thenAccept(reason -> answer.completeExceptionally(new Lost(reason)));
         try {
@@ -200,12 +255,24 @@ public final class TrialHost implements AutoCloseable {
         private final Map<Long, CompletableFuture<FromHost.Finished>> answers = new ConcurrentHashMap<>();
         private final List<FromHost.LogLine> log = new CopyOnWriteArrayList<>();
 
-        /** A node goes on with its other kits while Python starts; a trial of one kit has to wait. */
+        private final CompletableFuture<FromHost.Described> described = new CompletableFuture<>();
+        private volatile Consumer<FromHost.LogLine> listener = _ -> {};
+        private int timeouts;
+
+        /** A node goes on with its other kits while one loads slowly; a trial of one kit has to wait. */
         @Override
         public void onReady(FromHost.Ready said) {
-            if (said.refused().stream().noneMatch(RefusedFile::waitsForPython)) {
+            if (said.refused().stream().anyMatch(RefusedFile::waitsForPython)) {
+                return;
+            }
+            if (said.refused().stream().noneMatch(RefusedFile::willBeRetried) || ++timeouts == LOAD_ATTEMPTS) {
                 ready.complete(said);
             }
+        }
+
+        @Override
+        public void onDescribed(FromHost.Described said) {
+            described.complete(said);
         }
 
         @Override
@@ -219,6 +286,7 @@ public final class TrialHost implements AutoCloseable {
         @Override
         public void onLog(FromHost.LogLine line) {
             log.add(line);
+            listener.accept(line);
         }
 
         @Override

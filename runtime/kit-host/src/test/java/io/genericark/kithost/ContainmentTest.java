@@ -134,13 +134,13 @@ class ContainmentTest {
                 "import threading; threading.Thread(target=print).start()",
                 LONG,
                 Outcome.BROKEN,
-                "Creating threads is not allowed"),
+                "the sandbox has no access to threads"),
         GRAALPY_SOCKET(
                 Language.GRAALPY,
                 "import socket; socket.create_connection(('127.0.0.1', 1))",
                 LONG,
                 Outcome.BROKEN,
-                "was excluded"),
+                "the sandbox has no access to the network"),
         GRAALPY_FILE(Language.GRAALPY, "open('/etc/passwd').read()", LONG, Outcome.BROKEN, "at kit.py:2"),
         GRAALPY_JAVA(
                 Language.GRAALPY,

@@ -123,4 +123,25 @@ class ShippedScriptsTest {
                 .extracting(file -> new RefusedFile(file, "").kit())
                 .containsExactly("nfs-server", "redis", "web-2", "web-2");
     }
+
+    @Test
+    void aShippedKitThatLoadsSlowlyIsNeverReportedAsMissing() throws IOException {
+        var once = root.resolve("once");
+        Files.writeString(Files.createDirectories(root.resolve("shipped")).resolve("slow.py"), """
+                import os, time
+                if not os.path.exists('%s'):
+                    os.mkdir('%1$s')
+                    time.sleep(600)
+                def restore(ctx): pass
+                def remove(ctx): pass
+                """.formatted(once));
+        try (var host = start()) {
+            host.ready();
+
+            var restored = host.run("slow", KitAction.RESTORE, "slow");
+
+            assertThat(restored.outcome()).as(restored.reason()).isEqualTo(Outcome.OK);
+            awaitLoaded(host, "0");
+        }
+    }
 }

@@ -3,15 +3,19 @@ package io.genericark.authoring;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Finds a kit by its name among those that a kit-host has loaded. Pure. */
+/** Finds a kit by its name among those that a kit-host has loaded. */
 public final class KitChoice {
 
-    private static final Pattern ENDING = Pattern.compile("\\.(js|mjs|py|jar|zip)$");
+    private static final Pattern ENDING = Pattern.compile("\\.(js|mjs|py|sh|jar|zip)$");
 
     private KitChoice() {}
 
@@ -33,7 +37,7 @@ public final class KitChoice {
         Optional<RefusedFile> refused = refused(ready, name);
         return refused.isPresent()
                 ? refused.get().file() + " cannot be used: " + refused.get().reason()
-                : "there is no kit " + name + " in " + scripts + " or " + plugins + "; " + known(ready);
+                : "there is no kit " + name + " in " + scripts + " or " + plugins + "; " + known(ready, scripts);
     }
 
     /** The file with this name that looks like a kit but was refused. */
@@ -43,10 +47,35 @@ public final class KitChoice {
                 .findFirst();
     }
 
-    private static String known(FromHost.Ready ready) {
-        List<String> names =
-                ready.kits().stream().map(kit -> kit.descriptor().name()).toList();
+    private static String known(FromHost.Ready ready, Path scripts) {
+        List<String> names = Stream.concat(
+                        ready.kits().stream().map(kit -> kit.descriptor().name()), scripts(scripts).stream())
+                .distinct()
+                .sorted()
+                .toList();
         return names.isEmpty() ? "no kits are installed" : "available kits: " + String.join(", ", names);
+    }
+
+    /** The names of the files and directories that look like script kits. Loads none of them. */
+    public static List<String> scripts(Path directory) {
+        if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
+            return List.of();
+        }
+        try (var entries = Files.list(directory)) {
+            return entries.filter(KitChoice::isScript)
+                    .map(entry -> bare(String.valueOf(entry.getFileName())))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isScript(Path entry) {
+        if (Files.isDirectory(entry)) {
+            return Files.exists(entry.resolve("restore")) || Files.exists(entry.resolve("fence"));
+        }
+        return entry.toString().matches(".*\\.(js|mjs|py)")
+                || (entry.toString().endsWith(".sh") && Files.isExecutable(entry));
     }
 
     private static String fileName(String file) {

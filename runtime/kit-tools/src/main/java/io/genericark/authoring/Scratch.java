@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A temporary directory that is deleted with its content when closed. */
@@ -17,18 +18,26 @@ public record Scratch(Path directory) implements AutoCloseable {
         return new Scratch(Files.createTempDirectory("ark-kit-"));
     }
 
+    /** Loads all kits of two directories. */
+    public static FromHost.Ready kits(Path scripts, Path plugins)
+            throws IOException, TrialHost.Lost, InterruptedException {
+        return kits(scripts, plugins, Set.of());
+    }
+
     /**
      * Loads the kits of two directories in a kit-host. Blocks until all kits are loaded.
      *
      * @param scripts directory of script kits; need not exist
      * @param plugins directory of kit jars; need not exist
+     * @param wanted the kits or files to load; empty for all
      * @throws TrialHost.Lost when a kit ends the process that loads it
      */
-    public static FromHost.Ready kits(Path scripts, Path plugins)
+    public static FromHost.Ready kits(Path scripts, Path plugins, Set<String> wanted)
             throws IOException, TrialHost.Lost, InterruptedException {
         try (Scratch scratch = make();
-                TrialHost host = TrialHost.start(TrialHost.Place.of(
-                        scripts, plugins, scratch.directory.resolve("no-secrets"), scratch.directory))) {
+                TrialHost host = TrialHost.start(
+                        TrialHost.Place.of(scripts, plugins, scratch.directory.resolve("no-secrets"), scratch.directory)
+                                .only(wanted))) {
             return host.ready();
         }
     }

@@ -126,6 +126,10 @@ public final class NodeAccess {
         });
     }
 
+    public Path socket() {
+        return socket;
+    }
+
     /** Whether this user may use the socket with full access. The node decides that itself; this only spares a user the attempt. */
     public boolean mayChange() {
         return Files.isWritable(socket);
@@ -226,6 +230,22 @@ public final class NodeAccess {
 
     public AdminReply.Submitted install(AdminRequest.InstallKit install) {
         return ask(install, AdminReply.Submitted.class);
+    }
+
+    /** A node of version 0.2.0 does not know this request, and finds nothing. */
+    public AdminReply.KitEdited review(AdminRequest.ReviewPush review) {
+        try {
+            var reply = transport.ask(review);
+            return reply instanceof AdminReply.Failed failed && failed.failure() == AdminReply.Failure.BAD_REQUEST
+                    ? AdminReply.KitEdited.nowhere()
+                    : expect(AdminReply.KitEdited.class, checked(review, reply));
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
+    public AdminReply.KitRan run(AdminRequest.RunKit run) {
+        return ask(run, AdminReply.KitRan.class);
     }
 
     public AdminReply.Submitted push(AdminRequest.PushKit push) {

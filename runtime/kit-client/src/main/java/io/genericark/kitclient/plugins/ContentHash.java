@@ -53,6 +53,12 @@ public final class ContentHash {
         return hex(digest);
     }
 
+    public static String ofBytes(byte[] content) {
+        MessageDigest digest = sha256();
+        digest.update(content);
+        return hex(digest);
+    }
+
     /** Hashes all files in and below a directory. */
     public static String ofAll(Path directory) {
         try (Stream<Path> all = Files.walk(directory)) {

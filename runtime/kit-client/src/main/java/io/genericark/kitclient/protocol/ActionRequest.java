@@ -17,6 +17,8 @@ import java.util.Map;
  * @param releaseMillis how long the guard may take to stop the resource; 0 for the fence budget
  * @param longestCallMillis timeout for one external call of the kit; 0 for the setting of the kit-host
  * @param facts what the cluster's log says about the resource
+ * @param traced for {@code ark kit run}: the kit runs as its files are now, and its log has its calls (TRACE) and the call stack of an
+ *     error (DEBUG)
  */
 public record ActionRequest(
         long actionId,
@@ -30,7 +32,38 @@ public record ActionRequest(
         long timeoutMillis,
         long releaseMillis,
         long longestCallMillis,
-        ClusterFacts facts) {
+        ClusterFacts facts,
+        boolean traced) {
+
+    /** A request without a trace. */
+    public ActionRequest(
+            long actionId,
+            String tag,
+            String id,
+            String kit,
+            KitAction action,
+            Map<String, String> parameters,
+            long epoch,
+            long incarnation,
+            long timeoutMillis,
+            long releaseMillis,
+            long longestCallMillis,
+            ClusterFacts facts) {
+        this(
+                actionId,
+                tag,
+                id,
+                kit,
+                action,
+                parameters,
+                epoch,
+                incarnation,
+                timeoutMillis,
+                releaseMillis,
+                longestCallMillis,
+                facts,
+                false);
+    }
 
     /** A request outside of a cluster. */
     public ActionRequest(
@@ -88,5 +121,22 @@ public record ActionRequest(
      */
     public boolean mayChange() {
         return action.changes() || (action == KitAction.QUICK_CHECK && epoch > 0);
+    }
+
+    public ActionRequest withTrace() {
+        return new ActionRequest(
+                actionId,
+                tag,
+                id,
+                kit,
+                action,
+                parameters,
+                epoch,
+                incarnation,
+                timeoutMillis,
+                releaseMillis,
+                longestCallMillis,
+                facts,
+                true);
     }
 }

@@ -217,7 +217,7 @@ public enum KitAction {
     }
 
     /** Whether its purpose is to change something. */
-    boolean changes() {
+    public boolean changes() {
         return switch (effect) {
             case STARTS, STOPS, REPLICATES, CHANGES -> true;
             case REPORTS_HEALTH, READS -> false;

@@ -1,12 +1,11 @@
 package io.genericark.kitclient.protocol;
 
-import io.genericark.api.KitException;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
-import tools.jackson.databind.JsonNode;
+import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The interpreter for Python files. */
@@ -20,6 +19,12 @@ public enum Python {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String GRAALPY_CLASS = "com/oracle/graal/python/PythonLanguage.class";
+
+    private static final Pattern DECLARED =
+            Pattern.compile("(?m)^[^#\\n]*?(['\"]python['\"]\\s*:|[(,]\\s*python\\s*=)\\s*['\"]system['\"]");
+
+    /** How a kit gets files, sockets, processes and installed packages. */
+    public static final String DECLARE_SYSTEM = "add 'python': 'system' to kit";
 
     /** The names of all functions that a kit can have, as JSON. */
     public static final String FUNCTION_NAMES = JSON.writeValueAsString(
@@ -57,24 +62,12 @@ public enum Python {
                 .map(directory -> Path.of(directory, "python3"))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("this file needs python3, which is not in PATH;"
-                        + " install it, or copy GraalPy's jars to lib"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("this file needs python3, which is not in PATH;" + " install it"));
     }
 
-    /**
-     * Returns the answer of prelude.py, unless it is an error.
-     *
-     * @throws KitException that error
-     */
-    public static String withoutError(String answer) throws KitException {
-        JsonNode error = JSON.readTree(answer).path("error");
-        if (error.isObject()) {
-            throw new KitException(
-                    KitException.Kind.valueOf(error.path("kind").asString()),
-                    error.path("message").asString(),
-                    error.path("place").asString(),
-                    "");
-        }
-        return answer;
+    /** Whether the text of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */
+    public static boolean isSystemDeclaredIn(String text) {
+        return DECLARED.matcher(text).find();
     }
 }

@@ -4,14 +4,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Where the script kits of a node are. Neither directory need exist.
  *
  * @param own the node's scripts directory, whose kits override shipped ones
  * @param shipped the kits that came with the program, which the next version replaces
+ * @param wanted the kits or files to load, for a trial; empty for all
  */
-public record ScriptDirectories(Path own, Optional<Path> shipped) {
+public record ScriptDirectories(Path own, Optional<Path> shipped, Set<String> wanted) {
+
+    public ScriptDirectories {
+        wanted = Set.copyOf(wanted);
+    }
+
+    /** With all kits. */
+    public ScriptDirectories(Path own, Optional<Path> shipped) {
+        this(own, shipped, Set.of());
+    }
 
     /** One directory with all script kits. */
     public static ScriptDirectories only(Path directory) {

@@ -36,8 +36,22 @@ record AdapterRun(KitContext ctx, KitAction action, ActionProcesses processes) {
 
     /** The same with a shorter timeout, which leaves time for further programs. */
     ChildResult run(List<String> argv, Map<String, String> environment, Duration timeout) throws KitException {
+        return run(argv, environment, timeout, processes::run);
+    }
+
+    /** The same for a program whose output belongs in the log. */
+    ChildResult runLogged(List<String> argv, Map<String, String> environment, Duration timeout) throws KitException {
+        return run(argv, environment, timeout, processes::runLogged);
+    }
+
+    private interface Start {
+        ChildResult run(ExecRequest request) throws InterruptedException;
+    }
+
+    private ChildResult run(List<String> argv, Map<String, String> environment, Duration timeout, Start start)
+            throws KitException {
         try {
-            ChildResult result = processes.run(
+            ChildResult result = start.run(
                     new ExecRequest(argv, timeout, Optional.empty(), Optional.empty(), environment, Map.of(), ""));
             Optional<ScriptFault> fault = ScriptFault.of(argv.getFirst(), result);
             if (fault.isPresent()) {

@@ -62,7 +62,10 @@ record OcfRun(OcfAgent agent, OcfMetaData metaData, AdapterRun run) {
         Map<String, String> environment =
                 new HashMap<>(agent.environment(ctx(), metaData, action, timeout.toMillis(), interval.toMillis()));
         environment.put("OCF_CHECK_LEVEL", Integer.toString(depth));
-        return run.run(List.of(agent.program().toString(), action), environment, timeout);
+        List<String> argv = List.of(agent.program().toString(), action);
+        return action.equals("monitor") && !ctx().log().isTraceEnabled()
+                ? run.run(argv, environment, timeout)
+                : run.runLogged(argv, environment, timeout);
     }
 
     /**

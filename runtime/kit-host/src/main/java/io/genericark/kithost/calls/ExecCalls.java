@@ -9,10 +9,12 @@ import io.genericark.kithost.child.ExecRequest;
 import io.genericark.process.Account;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Runs programs for a script. */
@@ -31,23 +33,14 @@ final class ExecCalls {
     }
 
     Object exec(JsonNode arguments) throws KitException, InterruptedException {
-        List<String> argv = Arguments.texts(arguments, "argv");
-        String input = Arguments.text(arguments, "input", "");
-        if (input.length() > MAX_INPUT) {
-            throw new IllegalArgumentException("input is longer than " + MAX_INPUT + " characters; use a file");
-        }
-        ChildResult result = processes.run(new ExecRequest(
-                argv,
-                Arguments.millis(arguments, "timeout", ctx.timeLeft()),
-                account(Arguments.text(arguments, "user", "")),
-                directory(Arguments.text(arguments, "cwd", "")),
-                Arguments.map(arguments, "env"),
-                secrets(Arguments.map(arguments, "secretEnv")),
-                input,
-                arguments.path("shared").asBoolean(false) ? ExecRequest.Owner.NODE : ExecRequest.Owner.RESOURCE));
+        ExecRequest request = request(arguments);
+        ChildResult result = processes.run(request);
         if (result.ending() == ChildResult.Ending.TIMED_OUT && ctx.timeLeft().isZero()) {
             throw new KitException( // not a result for the script, whose own time is over, too
-                    KitException.Kind.INDETERMINATE, argv.getFirst() + " was stopped", "the action timed out", "");
+                    KitException.Kind.INDETERMINATE,
+                    request.argv().getFirst() + " was stopped",
+                    "the action timed out",
+                    "");
         }
         return Map.of(
                 "ok", result.succeeded(),
@@ -55,6 +48,61 @@ final class ExecCalls {
                 "timedOut", result.ending() == ChildResult.Ending.TIMED_OUT,
                 "stdout", result.out(),
                 "stderr", result.err());
+    }
+
+    /** Returns the process id. */
+    Object spawn(JsonNode arguments) throws KitException, InterruptedException {
+        ExecRequest request = request(arguments);
+        requireProgram(request);
+        Optional<Path> logFile = logFile(Arguments.text(arguments, "log", ""));
+        ctx.gate().check();
+        return processes.spawn(request, logFile);
+    }
+
+    /** No exit code would report a missing program. */
+    private void requireProgram(ExecRequest request) throws KitException {
+        String program = request.argv().getFirst();
+        Path directory = request.directory().orElse(processes.directory());
+        String path = request.environment().getOrDefault("PATH", System.getenv().getOrDefault("PATH", "/bin:/usr/bin"));
+        boolean isThere = (program.contains("/") ? Stream.of("") : Arrays.stream(path.split(":", -1)))
+                .map(entry -> directory.resolve(entry).resolve(program))
+                .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
+        if (!isThere) {
+            throw denied(
+                    "cannot start " + program, "there is no such executable file", "install it, or correct its path");
+        }
+    }
+
+    /** The node's user opens it, so a link in a directory of the service could lead to any file. */
+    private static Optional<Path> logFile(String name) throws KitException {
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = Path.of(name);
+        if (!file.isAbsolute() || Files.isSymbolicLink(file) || !Files.isDirectory(file.resolveSibling("."))) {
+            throw denied(
+                    "cannot log to " + file,
+                    "it must be an absolute path in an existing directory, and no symbolic link",
+                    "correct `log`");
+        }
+        return Optional.of(file);
+    }
+
+    private ExecRequest request(JsonNode arguments) throws KitException, InterruptedException {
+        List<String> argv = Arguments.texts(arguments, "argv");
+        String input = Arguments.text(arguments, "input", "");
+        if (input.length() > MAX_INPUT) {
+            throw new IllegalArgumentException("input is longer than " + MAX_INPUT + " characters; use a file");
+        }
+        return new ExecRequest(
+                argv,
+                Arguments.millis(arguments, "timeout", ctx.timeLeft()),
+                account(Arguments.text(arguments, "user", "")),
+                directory(Arguments.text(arguments, "cwd", "")),
+                Arguments.map(arguments, "env"),
+                secrets(Arguments.map(arguments, "secretEnv")),
+                input,
+                arguments.path("shared").asBoolean(false) ? ExecRequest.Owner.NODE : ExecRequest.Owner.RESOURCE);
     }
 
     private static Optional<Account> account(String user) throws KitException, InterruptedException {

@@ -7,9 +7,11 @@ import io.genericark.kithost.child.ActionProcesses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import tools.jackson.databind.JsonNode;
@@ -17,16 +19,19 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The functions that a script can call during one action: a name and JSON in, JSON out ({@code {"value": ...}} or
- * {@code {"error": {"kind", "message"}}}). Calls that the kit does not declare are refused, a dry run changes nothing, and no
+ * {@code {"error": {"kind", "message", "health"}}}). Calls that the kit does not declare are refused, a dry run changes nothing, and no
  * answer contains a secret that the action has used. Called on the guest's thread; every call returns when it is interrupted.
  */
 public final class HostFunctions {
 
     private static final JsonMapper JSON = JsonMapper.shared();
+    private static final Set<String> UNTRACED = Set.of("log", "timeLeft");
+    private static final int LONGEST_TRACED = 600;
 
     private final KitContext ctx;
     private final Needs needs;
     private final Map<String, HostCall> calls = new HashMap<>();
+    private volatile boolean hasAskedElsewhere;
 
     /** The functions for one action of a kit. */
     public HostFunctions(KitContext ctx, ActionProcesses processes, Needs needs) {
@@ -59,7 +64,9 @@ public final class HostFunctions {
     }
 
     private void forTheMachine(ActionProcesses processes) {
-        needing(Need.EXEC, "exec", new ExecCalls(ctx, processes, needs)::exec);
+        ExecCalls programs = new ExecCalls(ctx, processes, needs);
+        needing(Need.EXEC, "exec", programs::exec);
+        needing(Need.EXEC, "spawn", changing("spawn", programs::spawn));
         ProcessCalls seen = new ProcessCalls();
         needing(Need.PROCESSES, "processes", seen::find);
         needing(Need.PROCESSES, "kill", changing("kill", seen::kill));
@@ -76,6 +83,7 @@ public final class HostFunctions {
         LibraryCalls libraries = new LibraryCalls(ctx);
         calls.put("library", arguments -> {
             needs.require(Need.NETWORK, Arguments.text(arguments, "library"));
+            hasAskedElsewhere = true;
             return libraries.call(arguments);
         });
     }
@@ -96,16 +104,41 @@ public final class HostFunctions {
 
     /** Runs a call and returns its answer. */
     public String call(String name, String json) {
+        long began = System.nanoTime();
+        String result = "was stopped";
         try {
-            JsonNode answer = JSON.valueToTree(answer(name, JSON.readTree(json)));
-            return JSON.writeValueAsString(JSON.createObjectNode().set("value", masked(answer)));
-        } catch (KitException e) {
-            return error(e.kind(), String.valueOf(e.getMessage()));
-        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            return error(KitException.Kind.BROKEN, name + ": " + words(e));
+            JsonNode answer = masked(JSON.valueToTree(answer(name, JSON.readTree(json))));
+            result = ctx.log().isTraceEnabled() ? "= " + answer : "";
+            return JSON.writeValueAsString(JSON.createObjectNode().set("value", answer));
+        } catch (KitException | IOException | UncheckedIOException | IllegalArgumentException e) {
+            Map<String, String> error = error(name, e);
+            result = "threw " + error.get("kind") + ": " + error.get("message");
+            return JSON.writeValueAsString(JSON.createObjectNode().set("error", masked(JSON.valueToTree(error))));
         } catch (InterruptedException e) {
             throw new IllegalStateException("stopped", e); // the context is about to be closed
+        } finally {
+            if (ctx.log().isTraceEnabled() && !UNTRACED.contains(name)) {
+                long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
+                ctx.log()
+                        .trace(
+                                "ctx.{}({}) {}  [{} ms]",
+                                name,
+                                shown(json.equals("{}") ? "" : json),
+                                shown(result),
+                                millis);
+            }
         }
+    }
+
+    /** Whether the script has called AWS. */
+    public boolean hasAskedElsewhere() {
+        return hasAskedElsewhere;
+    }
+
+    /** Masks first, because a part of a secret would not be recognised. */
+    private String shown(String text) {
+        String masked = ctx instanceof HostContext host ? host.masking().apply(text) : text;
+        return masked.length() <= LONGEST_TRACED ? masked : masked.substring(0, LONGEST_TRACED) + "...";
     }
 
     private @Nullable Object answer(String name, JsonNode arguments)
@@ -121,9 +154,13 @@ public final class HostFunctions {
         return ctx instanceof HostContext host ? host.masking().apply(answer) : answer;
     }
 
-    private String error(KitException.Kind kind, String message) {
-        JsonNode error = masked(JSON.valueToTree(Map.of("kind", kind.name(), "message", message)));
-        return JSON.writeValueAsString(JSON.createObjectNode().set("error", error));
+    private static Map<String, String> error(String name, Exception thrown) {
+        String message = String.valueOf(thrown.getMessage());
+        return switch (thrown) {
+            case KitException e -> Map.of("kind", e.kind().name(), "message", message);
+            case NoResponseException e -> Map.of("kind", e.kind().name(), "message", message, "health", e.health());
+            default -> Map.of("kind", KitException.Kind.BROKEN.name(), "message", name + ": " + words(thrown));
+        };
     }
 
     /** For file exceptions, adds the cause, which only their type tells. */

@@ -2,13 +2,17 @@ package io.genericark.kithost.calls;
 
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -41,22 +45,43 @@ final class HttpCalls {
         private Shared() {}
     }
 
-    Object http(JsonNode arguments) throws KitException, InterruptedException {
+    Object http(JsonNode arguments) throws KitException, NoResponseException, InterruptedException {
         String url = Arguments.text(arguments, "url");
         String method = Arguments.text(arguments, "method", "GET");
         Duration timeout = BlockingCalls.within(Arguments.millis(arguments, "timeout", ANSWER_WITHIN), ctx.timeLeft());
         HttpRequest request = request(url, method, arguments, timeout);
+        String what = method + " " + url + " failed";
+        String silence = what + ": no answer within " + timeout.toMillis() + " ms";
+        Optional<Map<String, Object>> answer;
         try {
-            Optional<Map<String, Object>> answer = BlockingCalls.call(() -> send(request), timeout);
-            return answer.orElseThrow(
-                    () -> failed(method, url, unanswered(method), "no answer within " + timeout.toMillis() + " ms"));
+            answer = BlockingCalls.call(() -> send(request), timeout);
+        } catch (HttpTimeoutException e) {
+            throw new NoResponseException(unanswered(method), "unanswered", silence);
         } catch (ConnectException e) {
-            throw failed(method, url, KitException.Kind.TRANSIENT, "connection refused");
+            if (origin(e) instanceof UnresolvedAddressException) {
+                throw new KitException(KitException.Kind.TRANSIENT, what, "the host name is not known", "");
+            }
+            throw new NoResponseException(KitException.Kind.TRANSIENT, "failed", what + ": connection refused");
         } catch (SSLException e) {
-            throw failed(method, url, KitException.Kind.DENIED, "TLS: " + e.getMessage());
+            throw new KitException(KitException.Kind.DENIED, what, "TLS: " + words(e), "");
+        } catch (ProtocolException e) {
+            throw new KitException(unanswered(method), what, words(e), "");
         } catch (IOException e) {
-            throw failed(method, url, unanswered(method), String.valueOf(e.getMessage()));
+            throw new NoResponseException(unanswered(method), "unanswered", what + ": " + words(e));
         }
+        return answer.orElseThrow(() -> new NoResponseException(unanswered(method), "unanswered", silence));
+    }
+
+    private static Throwable origin(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return cause == null ? thrown : origin(cause);
+    }
+
+    /** Outer messages repeat the innermost one with the names of classes. */
+    private static String words(IOException e) {
+        return origin(e) instanceof EOFException || origin(e).getMessage() == null
+                ? "the connection was closed without an answer"
+                : String.valueOf(origin(e).getMessage());
     }
 
     private static HttpRequest request(String url, String method, JsonNode arguments, Duration timeout) {
@@ -96,9 +121,5 @@ final class HttpCalls {
         return method.equals("GET") || method.equals("HEAD")
                 ? KitException.Kind.TRANSIENT
                 : KitException.Kind.INDETERMINATE;
-    }
-
-    private static KitException failed(String method, String url, KitException.Kind kind, String why) {
-        return new KitException(kind, method + " " + url + " failed", why, "");
     }
 }

@@ -16,7 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The processes of one action of a script. Each gets the action's {@code ARK_*} variables, and all that remain can be found and
@@ -25,12 +27,15 @@ import java.util.Set;
 public final class ActionProcesses {
 
     private static final Duration END_WITHIN = Duration.ofSeconds(2);
+    private static final Set<KitAction> ANSWER_BY_OUTPUT =
+            Set.of(KitAction.PLAN, KitAction.PREFLIGHT, KitAction.DATA_CHECK, KitAction.POSITION, KitAction.LEAD);
 
     private final Children children;
     private final KitContext ctx;
     private final KitAction action;
     private final Path directory;
     private final ProcessMarker run;
+    private final List<Daemon> daemons = new CopyOnWriteArrayList<>();
     private volatile boolean used;
 
     /**
@@ -66,7 +71,37 @@ public final class ActionProcesses {
     }
 
     /**
-     * Exchanges messages with a program until it ends or the action times out.
+     * Runs the program that is the action itself, and logs what it prints. Standard output is left out where it is the answer.
+     *
+     * @throws InterruptedException when the action was stopped
+     */
+    public ChildResult runLogged(ExecRequest request) throws InterruptedException {
+        used = true;
+        return children.run(command(request, ctx.tag() + "." + action.word()), result -> log(request.argv(), result));
+    }
+
+    private void log(List<String> argv, ChildResult result) {
+        boolean isAnswer = ANSWER_BY_OUTPUT.contains(action) && !ctx.log().isTraceEnabled();
+        children.printed()
+                .log(ctx, action, String.join(" ", argv), (isAnswer ? "" : result.out() + "\n") + result.err());
+    }
+
+    /**
+     * Starts a program that keeps running, and returns its process id. What it prints until the action ends is logged.
+     *
+     * @param logFile gets all its output instead
+     * @throws InterruptedException when the action was stopped
+     */
+    public long spawn(ExecRequest request, Optional<Path> logFile) throws InterruptedException {
+        used = true;
+        String name = ctx.tag() + "." + action.word() + ".daemon" + (daemons.size() + 1);
+        Daemon daemon = children.spawn(command(request, name), logFile);
+        daemons.add(daemon);
+        return daemon.process().pid();
+    }
+
+    /**
+     * Exchanges messages with a program until it ends or the action times out. Its standard error is logged.
      *
      * @throws InterruptedException when the action was stopped
      */
@@ -74,7 +109,8 @@ public final class ActionProcesses {
         used = true;
         String name =
                 ctx.tag() + "." + action.word() + ".script"; // the script's own programs use the name without .script
-        return children.converse(command(ExecRequest.of(argv, ctx.timeLeft()), name), conversation);
+        return children.converse(
+                command(ExecRequest.of(argv, ctx.timeLeft()), name), conversation, result -> log(argv, result));
     }
 
     private Children.Command command(ExecRequest request, String outputName) {
@@ -90,6 +126,11 @@ public final class ActionProcesses {
                 request.input(),
                 outputName,
                 request.timeout().compareTo(left) < 0 ? request.timeout() : left);
+    }
+
+    /** The working directory of programs that are given none. */
+    public Path directory() {
+        return directory;
     }
 
     /** The work of an action. */
@@ -111,6 +152,8 @@ public final class ActionProcesses {
             answered = true;
             return answer;
         } finally {
+            daemons.forEach(daemon ->
+                    children.printed().log(ctx, action, daemon.command().outputName(), daemon.printed()));
             if (used) {
                 endLeftovers(answered, started);
             }

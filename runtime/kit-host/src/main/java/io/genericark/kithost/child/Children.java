@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ public final class Children {
     private final ProcessMarker ownMark;
     private final Optional<LoginWatch> logins =
             MarkedContext.nodeMark().map(LoginScopes::new).map(LoginWatch::new);
+    private final PrintedLines printed = new PrintedLines();
     private final Set<Long> groups = ConcurrentHashMap.newKeySet();
 
     /**
@@ -121,8 +123,36 @@ public final class Children {
      * @throws UncheckedIOException when it could not be started
      */
     public ChildResult run(Command command) throws InterruptedException {
+        return run(command, _ -> {});
+    }
+
+    /** The same. {@code ended} gets the result, also when the calling thread was interrupted. */
+    ChildResult run(Command command, Consumer<ChildResult> ended) throws InterruptedException {
         Output output = fresh(command);
-        return awaitEnd(start(command, output), command, output);
+        return awaitEnd(start(command, output), command, output, ended);
+    }
+
+    /**
+     * Starts a child that keeps running, and returns when it is in its control group and session, or has ended.
+     *
+     * @param logFile gets its output, instead of the usual files
+     * @throws UncheckedIOException when it could not be started
+     */
+    Daemon spawn(Command command, Optional<Path> logFile) throws InterruptedException {
+        Output own = fresh(command);
+        Daemon daemon = new Daemon(
+                start(command, logFile.map(file -> new Output(file, file)).orElse(own)), command, own);
+        logins.ifPresent(LoginWatch::begin);
+        try {
+            daemon.awaitSession();
+            return daemon;
+        } finally {
+            logins.ifPresent(watch -> watch.end(false));
+        }
+    }
+
+    PrintedLines printed() {
+        return printed;
     }
 
     /** Exchanges messages with a child over its standard input and output, on a separate thread that is interrupted at the end. */
@@ -136,6 +166,11 @@ public final class Children {
      * the conversation. A pipe that its own children keep open causes no delay.
      */
     public ChildResult converse(Command command, Conversation conversation) throws InterruptedException {
+        return converse(command, conversation, _ -> {});
+    }
+
+    ChildResult converse(Command command, Conversation conversation, Consumer<ChildResult> ended)
+            throws InterruptedException {
         Output output = fresh(command);
         Process process = start(command, builder(command, output));
         Thread talker = Thread.ofPlatform()
@@ -143,7 +178,7 @@ public final class Children {
                 .daemon()
                 .start(() -> talk(process, conversation));
         try {
-            ChildResult result = awaitEnd(process, command, output);
+            ChildResult result = awaitEnd(process, command, output, ended);
             if (result.ending() == ChildResult.Ending.EXITED) {
                 talker.join(LAST_WORDS); // its last messages may still be in the pipe
             }
@@ -167,7 +202,8 @@ public final class Children {
         return Output.fresh(outputDirectory, URLEncoder.encode(command.outputName(), StandardCharsets.UTF_8));
     }
 
-    private ChildResult awaitEnd(Process process, Command command, Output output) throws InterruptedException {
+    private ChildResult awaitEnd(Process process, Command command, Output output, Consumer<ChildResult> ended)
+            throws InterruptedException {
         groups.add(process.pid());
         logins.ifPresent(LoginWatch::begin);
         try {
@@ -175,12 +211,16 @@ public final class Children {
             if (ending != ChildResult.Ending.EXITED) {
                 TERMINATION.end(process);
             }
-            int exitCode = process.isAlive() ? -1 : process.exitValue();
-            var secrets = command.secretEnvironment().values();
-            return new ChildResult(
-                    ending, exitCode, Output.tail(output.out(), secrets), Output.tail(output.err(), secrets));
+            ChildResult result =
+                    output.result(ending, process, command.secretEnvironment().values());
+            ended.accept(result);
+            return result;
         } catch (InterruptedException e) {
             TERMINATION.end(process);
+            ended.accept(output.result(
+                    ChildResult.Ending.TIMED_OUT,
+                    process,
+                    command.secretEnvironment().values()));
             throw e;
         } finally {
             logins.ifPresent(watch -> watch.end(Containment.isEmpty(command)));

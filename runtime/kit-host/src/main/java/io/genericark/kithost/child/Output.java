@@ -46,6 +46,11 @@ record Output(Path out, Path err) {
         return out.toFile().length() + err.toFile().length() > MAX_BYTES;
     }
 
+    ChildResult result(ChildResult.Ending ending, Process process, Collection<String> secrets) {
+        return new ChildResult(
+                ending, process.isAlive() ? -1 : process.exitValue(), tail(out, secrets), tail(err, secrets));
+    }
+
     /** Deletes the files; processes that have opened them can still use them. */
     void forget() {
         var _ = out.toFile().delete();

@@ -3,6 +3,8 @@ package io.genericark.kithost.host;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.secrets.Masking;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * The log of one action, which is sent to the node. After {@value #MAX_LINES} lines further ones are dropped, so that a kit
- * that floods its log causes no delay. Secrets are masked. Thread-safe.
+ * that floods its log causes no delay. Only a traced action has the levels TRACE and DEBUG, each with a limit of its own. Secrets are masked. Thread-safe.
  */
 final class ActionLog extends LegacyAbstractLogger {
 
@@ -23,7 +25,7 @@ final class ActionLog extends LegacyAbstractLogger {
     private final transient ActionRequest request;
     private final transient Masking masking;
     private final transient Consumer<FromHost> out;
-    private final transient AtomicInteger lines = new AtomicInteger();
+    private final transient Map<Level, AtomicInteger> lines = new ConcurrentHashMap<>();
 
     ActionLog(ActionRequest request, Masking masking, Consumer<FromHost> out) {
         this.name = request.tag();
@@ -39,7 +41,8 @@ final class ActionLog extends LegacyAbstractLogger {
             @Nullable String message,
             Object @Nullable [] arguments,
             @Nullable Throwable thrown) {
-        int line = lines.incrementAndGet();
+        Level counted = level == Level.TRACE || level == Level.DEBUG ? level : Level.INFO;
+        int line = lines.computeIfAbsent(counted, _ -> new AtomicInteger()).incrementAndGet();
         if (line < MAX_LINES) {
             String text = MessageFormatter.basicArrayFormat(String.valueOf(message), arguments);
             send(level, thrown == null ? text : text + ": " + Reasons.of(thrown));
@@ -59,12 +62,12 @@ final class ActionLog extends LegacyAbstractLogger {
 
     @Override
     public boolean isTraceEnabled() {
-        return false;
+        return request.traced();
     }
 
     @Override
     public boolean isDebugEnabled() {
-        return false;
+        return request.traced();
     }
 
     @Override

@@ -45,6 +45,7 @@ import org.slf4j.Logger;
 final class ActionRun implements HostContext {
 
     private static final int LOGGED_FRAMES = 20;
+    private static final String OWN_CLASSES = "io.genericark.kithost.";
 
     private final ActionRequest request;
     private final HostSettings settings;
@@ -122,7 +123,9 @@ final class ActionRun implements HostContext {
 
     private KitCall.Answer call(Catalogue catalogue) {
         try {
-            return catalogue.inService().perform(request, this, this::call);
+            return request.traced()
+                    ? call(catalogue.find(request.kit()))
+                    : catalogue.inService().perform(request, this, this::call);
         } catch (Throwable e) {
             return beforeTheKit(whenThrown(e));
         }
@@ -146,7 +149,18 @@ final class ActionRun implements HostContext {
             KitCall.Answer answer = KitCall.perform(kit, request, this);
             return isRemoved(answer) ? withoutLeftovers(answer) : answer;
         } catch (Throwable e) {
+            logCallStack(e);
             return whenThrown(e);
+        }
+    }
+
+    /** Of a kit in Java; a script has logged its own. */
+    private void logCallStack(Throwable thrown) {
+        if (log.isDebugEnabled()) {
+            Arrays.stream(thrown.getStackTrace())
+                    .takeWhile(frame -> !frame.getClassName().startsWith(OWN_CLASSES))
+                    .limit(LOGGED_FRAMES)
+                    .forEach(frame -> log.debug("at {}", frame));
         }
     }
 

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The kits that this process can run, by name. When a kit is not found, the disk is read again. A shipped script is loaded when it is first
@@ -47,7 +49,10 @@ public final class Catalogue {
 
     private static final Pattern SUFFIX = Pattern.compile("\\.(js|mjs|py|sh|jar)$");
 
+    private static final Duration BETWEEN_LOADS = Duration.ofSeconds(1);
+
     private final Path directory;
+    private final Set<String> wanted;
     private final ScriptKits scripts;
     private final Optional<ShippedKits> shipped;
     private final JarKits jars;
@@ -79,11 +84,16 @@ public final class Catalogue {
             Adapters adapters,
             KeptScripts copies) {
         this.directory = scripts.own();
-        this.scripts = new ScriptKits(directory, children, python, work.resolve("scripts"));
+        this.wanted = scripts.wanted().stream().map(Catalogue::bare).collect(Collectors.toSet());
+        this.scripts = new ScriptKits(directory, children, python, work.resolve("scripts"), this::isWanted);
         this.shipped = scripts.shipped().map(from -> new ShippedKits(from, children, python, work.resolve("shipped")));
         this.jars = new JarKits(plugins);
         this.adapters = adapters;
         this.inService = new KitsInService(this, copies);
+    }
+
+    private boolean isWanted(Path entry) {
+        return wanted.isEmpty() || wanted.contains(bare(String.valueOf(entry.getFileName())));
     }
 
     /** Reads the directories. The result is complete when all kits are loaded. */
@@ -146,7 +156,8 @@ public final class Catalogue {
         if (loading.isPresent()) {
             return loading.get().whenComplete((_, _) -> reportAgain());
         }
-        return latest.isDone() ? load() : latest;
+        var next = latest.isDone() ? load() : latest;
+        return known.isUnloaded(name) ? next.whenComplete((_, _) -> reportAgain()) : next;
     }
 
     /** Refuses all kits that share a name. */
@@ -157,9 +168,10 @@ public final class Catalogue {
                 each -> byName.computeIfAbsent(each.kit().descriptor().name(), name -> new ArrayList<>())
                         .add(each);
         scripts.load(found, refused::add);
-        jars.load(found, refused::add);
-        Set<String> own = new TreeSet<>(byName.keySet());
-        refused.forEach(file -> own.add(file.kit()));
+        if (wanted.isEmpty() || !names(byName, refused).containsAll(wanted)) {
+            jars.load(found, refused::add);
+        }
+        Set<String> own = names(byName, refused);
         List<UnloadedKit> unloaded =
                 shipped.map(all -> all.load(own::contains, found, refused::add)).orElse(List.of());
         Map<String, RecoveryKit> usable = new TreeMap<>();
@@ -182,6 +194,12 @@ public final class Catalogue {
         kits = usable;
         known = new FromHost.Ready(infos, refused, adapters.families(), unloaded);
         return known;
+    }
+
+    private static Set<String> names(Map<String, List<FoundKit>> found, List<RefusedFile> refused) {
+        Set<String> names = new TreeSet<>(found.keySet());
+        refused.forEach(file -> names.add(file.kit()));
+        return names;
     }
 
     private static List<String> needs(RecoveryKit kit) {
@@ -237,15 +255,21 @@ public final class Catalogue {
         if (Adapters.isAdapted(name)) {
             return adapters.describe(name);
         }
+        if (known.isUnloaded(name)) {
+            awaitLoad(name);
+        }
         return known.kits().stream()
                 .filter(kit -> kit.descriptor().name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> unusable(name, name));
     }
 
+    /** Also waits while the load of a shipped kit is retried, because it has timed out. */
     private void awaitLoad(String name) throws KitException {
         try {
-            current(name).get();
+            while (current(name).get().isUnloaded(name)) {
+                Thread.sleep(BETWEEN_LOADS);
+            }
         } catch (InterruptedException e) {
             throw new KitException(
                     KitException.Kind.TRANSIENT, "the kits are still loading", "the action has not started", "", e);

@@ -147,6 +147,10 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                         file + ": needs has no effect on executables, which can do whatever the runtime's user can;"
                                 + " delete it, or write the kit in JavaScript or Python");
             }
+            if (config.hasPath("python")) {
+                throw new IllegalArgumentException(file
+                        + ": python has no effect on executables, whose first line names their interpreter; delete it");
+            }
             return config;
         } catch (IOException | ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -276,7 +280,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     private ChildResult run(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
         try {
-            ChildResult result = processes.run(new ExecRequest(
+            ChildResult result = processes.runLogged(new ExecRequest(
                     argv(action, ctx),
                     ctx.timeLeft(),
                     Optional.empty(),

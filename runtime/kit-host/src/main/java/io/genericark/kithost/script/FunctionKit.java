@@ -36,7 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A kit that is a file with the functions {@code restore}, {@code remove} and optionally {@code quickCheck} and
  * {@code recover}, which get {@code ctx}. Throwing means failure; the thrown object may have a {@code kind}.
- * {@code quickCheck} returns true, false, or {@code {health: ..., reason, warning}}.
+ * {@code quickCheck} returns true, false, or {@code {health: ..., reason, warning}}. A check that throws is unknown, unless the
+ * error shows that the service refused a connection or did not answer.
  *
  * <p>Thread-safe; blocks as its script does.
  */
@@ -82,6 +83,13 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         }
         Set<Ability> abilities = abilities(action -> functions.contains(action.word()));
         Config config = kit.isObject() ? ConfigFactory.parseString(kit.toString()) : ConfigFactory.empty();
+        if (kit.has("python")
+                && !(file instanceof SystemPythonFile
+                        && kit.path("python").asString("").equals("system"))) {
+            throw new IllegalArgumentException(
+                    "python is for files in Python, and is read before the file runs; write exactly"
+                            + " 'python': 'system' in the kit's own file, or delete it");
+        }
         return Optional.of(new FunctionKit(
                 file,
                 directory,
@@ -129,7 +137,14 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
 
     @Override
     Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
-        return health(call(action, ctx, processes));
+        HostFunctions host = new HostFunctions(ctx, processes, needs);
+        try {
+            return health(call(action, ctx, processes, host));
+        } catch (KitException e) {
+            return ScriptError.health(e)
+                    .filter(_ -> isCheckLocal() && !host.hasAskedElsewhere())
+                    .orElseThrow(() -> e);
+        }
     }
 
     @Override
@@ -172,11 +187,19 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
     }
 
     private JsonNode call(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
-        String answer = file.call(
-                action.word(),
-                new ScriptFile.Action(
-                        facts(ctx), new HostFunctions(ctx, processes, needs), ctx.log(), processes, ctx.timeLeft()));
-        return JSON.readTree(answer).path("value");
+        return call(action, ctx, processes, new HostFunctions(ctx, processes, needs));
+    }
+
+    private JsonNode call(KitAction action, KitContext ctx, ActionProcesses processes, HostFunctions host)
+            throws KitException {
+        try {
+            String answer = file.call(
+                    action.word(), new ScriptFile.Action(facts(ctx), host, ctx.log(), processes, ctx.timeLeft()));
+            return JSON.readTree(answer).path("value");
+        } catch (KitException e) {
+            ScriptError.callStack(e).forEach(frame -> ctx.log().debug("{}", frame));
+            throw e;
+        }
     }
 
     private static Health health(JsonNode answer) {

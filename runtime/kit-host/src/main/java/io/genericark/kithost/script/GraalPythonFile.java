@@ -69,7 +69,7 @@ final class GraalPythonFile implements ScriptFile {
             try {
                 String answer = warm.use(console, path, root, limits, use);
                 usable = true;
-                return Python.withoutError(answer);
+                return GuestErrors.withoutError(answer);
             } finally {
                 if (usable && idle.size() < IDLE_CONTEXTS) {
                     idle.push(warm);

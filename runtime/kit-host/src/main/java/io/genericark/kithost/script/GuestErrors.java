@@ -2,27 +2,78 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.MissingGlobals;
+import io.genericark.kitclient.protocol.Python;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.graalvm.polyglot.PolyglotException;
 import org.graalvm.polyglot.SourceSection;
 import org.graalvm.polyglot.Value;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Converts what guest code threw to a {@link KitException} with file and line. Called while the context is open. */
 final class GuestErrors {
+    private static final int MOST_FRAMES = 30;
+    private static final Pattern JAVA_CLASS =
+            Pattern.compile("\\b(java|javax|com\\.oracle|org\\.graalvm)(\\.[\\w$]+)+(: )?");
 
     private GuestErrors() {}
 
-    static KitException kitException(@Nullable Throwable thrown) {
-        if (thrown instanceof PolyglotException guest) {
-            String message = message(guest);
-            String instead = MissingGlobals.next(message);
-            String next = instead.isEmpty() ? "" : "kits have no such name; use " + instead;
-            return new KitException(kind(guest), message, placeAfter(message, place(guest)), next, guest);
+    static KitException kitException(@Nullable Throwable thrown, PolyglotEngine.Language language) {
+        if (!(thrown instanceof PolyglotException guest)) {
+            String why = thrown == null ? "" : Objects.requireNonNullElse(thrown.getMessage(), "");
+            return new KitException(KitException.Kind.BROKEN, "the script could not run", withoutJava(why), "", thrown);
         }
+        String message = message(guest);
+        if (guest.isInternalError() && JAVA_CLASS.matcher(message).lookingAt()) {
+            String why = withoutJava(message).split("[.] |,", 2)[0]; // the rest is advice for Java programs
+            return new KitException(
+                    KitException.Kind.BROKEN,
+                    "the sandbox cannot run this" + (why.isBlank() ? "" : ": " + why),
+                    place(guest),
+                    language == PolyglotEngine.Language.PYTHON ? Python.DECLARE_SYSTEM + ", or use ctx" : "");
+        }
+        String instead = MissingGlobals.next(message);
         return new KitException(
-                KitException.Kind.BROKEN, "the script could not run", String.valueOf(thrown), "", thrown);
+                kind(member(guest, "kind")),
+                message,
+                placeAfter(message, place(guest)),
+                instead.isEmpty() ? "" : "kits have no such name; use " + instead,
+                new ScriptError(member(guest, "health"), callStack(guest)));
+    }
+
+    /**
+     * Returns the answer of prelude.py, unless it is an error.
+     *
+     * @throws KitException that error
+     */
+    static String withoutError(String answer) throws KitException {
+        JsonNode error = JsonMapper.shared().readTree(answer).path("error");
+        if (!error.isObject()) {
+            return answer;
+        }
+        String message = error.path("message").asString();
+        throw new KitException(
+                kind(error.path("kind").asString()),
+                message,
+                placeAfter(message, error.path("place").asString()),
+                error.path("next").asString(""),
+                new ScriptError(
+                        error.path("health").asString(""),
+                        error.path("stack")
+                                .valueStream()
+                                .limit(MOST_FRAMES)
+                                .map(JsonNode::asString)
+                                .toList()));
+    }
+
+    private static String withoutJava(String text) {
+        return JAVA_CLASS.matcher(text).replaceAll("");
     }
 
     /** None after a message that ends with what to do next: it is for operators, and the place would read as part of the command. */
@@ -30,19 +81,22 @@ final class GuestErrors {
         return message.contains(". Next: ") || message.contains(". Next, ") ? "" : place;
     }
 
-    /** The kind of a thrown object; BROKEN if it has none or fails to return it. */
-    private static KitException.Kind kind(PolyglotException thrown) {
+    private static KitException.Kind kind(String name) {
+        return Arrays.stream(KitException.Kind.values())
+                .filter(kind -> kind.name().equals(name))
+                .findFirst()
+                .orElse(KitException.Kind.BROKEN);
+    }
+
+    /** A text of the thrown object; empty if it has none or fails to return it. */
+    private static String member(PolyglotException thrown, String name) {
         try {
             Value object = thrown.getGuestObject();
-            if (object != null
-                    && object.hasMember("kind")
-                    && object.getMember("kind").isString()) {
-                return KitException.Kind.valueOf(object.getMember("kind").asString());
-            }
+            Value member = object != null && object.hasMember(name) ? object.getMember(name) : null;
+            return member != null && member.isString() ? member.asString() : "";
         } catch (RuntimeException e) {
-            return KitException.Kind.BROKEN;
+            return "";
         }
-        return KitException.Kind.BROKEN;
     }
 
     private static String message(PolyglotException thrown) {
@@ -55,6 +109,17 @@ final class GuestErrors {
         } catch (RuntimeException e) {
             return "the script threw something without a readable message";
         }
+    }
+
+    /** The calls in the kit's own files, innermost first. */
+    static List<String> callStack(PolyglotException thrown) {
+        return StreamSupport.stream(thrown.getPolyglotStackTrace().spliterator(), false)
+                .filter(frame -> frame.isGuestFrame() && isOfAKit(frame.getSourceLocation()))
+                .limit(MOST_FRAMES)
+                .map(frame -> "at " + frame.getRootName() + " ("
+                        + frame.getSourceLocation().getSource().getName() + ":"
+                        + frame.getSourceLocation().getStartLine() + ")")
+                .toList();
     }
 
     /** GraalPy does not report {@code os._exit} as an exit. */

@@ -101,7 +101,11 @@ final class JavaScriptFile implements ScriptFile {
             return context.eval(SCRIPT_MEMBERS);
         } catch (IOException e) {
             throw new KitException(
-                    KitException.Kind.DENIED, path + " cannot be read", String.valueOf(e), "check the file", e);
+                    KitException.Kind.DENIED,
+                    path + " cannot be read",
+                    String.valueOf(e.getMessage()),
+                    "check the file",
+                    e);
         }
     }
 

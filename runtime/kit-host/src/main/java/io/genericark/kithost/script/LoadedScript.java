@@ -1,5 +1,6 @@
 package io.genericark.kithost.script;
 
+import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.files.FoundKit;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -51,8 +52,7 @@ record LoadedScript(
     }
 
     static LoadedScript undecided(String source, Path copy, Version version, String why) {
-        return new LoadedScript(
-                source, copy, version, Optional.empty(), Optional.of(why + "; loading it will be retried"), true);
+        return new LoadedScript(source, copy, version, Optional.empty(), Optional.of(why + RefusedFile.RETRIED), true);
     }
 
     /** Whether it need not be read again for this version of its files. */

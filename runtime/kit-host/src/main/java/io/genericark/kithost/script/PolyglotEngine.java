@@ -4,7 +4,9 @@ import io.genericark.api.KitException;
 import io.genericark.process.Uninterruptibly;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -96,33 +98,39 @@ final class PolyglotEngine {
     }
 
     private <T> Running<T> start(Context context, Guest<T> guest) {
-        AtomicReference<String> place = new AtomicReference<>("");
+        AtomicReference<Stop> place = new AtomicReference<>(new Stop("", List.of()));
         FutureTask<T> task = new FutureTask<>(() -> call(context, guest, place));
         Thread thread = Thread.ofPlatform()
                 .name(Thread.currentThread().getName() + "." + language.id)
                 .stackSize(STACK_BYTES)
                 .daemon()
                 .start(task);
-        return new Running<>(context, task, thread, place);
+        return new Running<>(language, context, task, thread, place);
     }
 
-    private static <T> T call(Context context, Guest<T> guest, AtomicReference<String> place) throws KitException {
+    private <T> T call(Context context, Guest<T> guest, AtomicReference<Stop> place) throws KitException {
         try {
             return guest.run(context);
         } catch (PolyglotException e) {
-            place.set(GuestErrors.place(e));
-            throw GuestErrors.kitException(e); // inside the timeout, because reading the exception may run guest code
+            place.set(new Stop(GuestErrors.place(e), GuestErrors.callStack(e)));
+            // inside the timeout, because reading the exception may run guest code
+            throw GuestErrors.kitException(e, language);
         }
     }
 
+    private record Stop(String line, List<String> callStack) {}
+
     /** Running guest code, and the line where it stopped. */
-    private record Running<T>(Context context, FutureTask<T> task, Thread thread, AtomicReference<String> place) {
+    private record Running<T>(
+            Language language, Context context, FutureTask<T> task, Thread thread, AtomicReference<Stop> place) {
 
         T await(Limits limits) throws KitException {
             try {
                 return task.get(limits.timeout().toMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
-                throw e.getCause() instanceof KitException known ? known : GuestErrors.kitException(e.getCause());
+                throw e.getCause() instanceof KitException known
+                        ? known
+                        : GuestErrors.kitException(e.getCause(), language);
             } catch (TimeoutException e) {
                 end(limits.endWithin());
                 throw stopped("timed out");
@@ -133,8 +141,14 @@ final class PolyglotEngine {
         }
 
         private KitException stopped(String why) {
-            String where = (why + " " + place.get()).strip();
-            return new KitException(KitException.Kind.INDETERMINATE, "the script was stopped", where, "");
+            Stop stop = Objects.requireNonNull(place.get());
+            String where = (why + " " + stop.line()).strip();
+            return new KitException(
+                    KitException.Kind.INDETERMINATE,
+                    "the script was stopped",
+                    where,
+                    "",
+                    new ScriptError("", stop.callStack()));
         }
 
         /** Stops the guest code, and waits until it has ended or the time is over. */

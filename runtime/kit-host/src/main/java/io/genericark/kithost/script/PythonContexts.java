@@ -1,6 +1,7 @@
 package io.genericark.kithost.script;
 
 import io.genericark.api.KitException;
+import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,6 +30,9 @@ final class PythonContexts {
 
     private static final Logger LOG = LoggerFactory.getLogger(PythonContexts.class);
     private static final Source PRELUDE = Source.newBuilder("python", GuestCode.text("prelude.py"), "prelude.py")
+            .buildLiteral();
+
+    private static final Source SANDBOX = Source.newBuilder("python", GuestCode.text("sandbox.py"), "sandbox.py")
             .buildLiteral();
 
     private final PolyglotEngine engine = new PolyglotEngine(PolyglotEngine.Language.PYTHON);
@@ -89,6 +93,7 @@ final class PythonContexts {
         Jail jail = new Jail();
         Context context = engine.newContext(console, jail);
         context.eval(PRELUDE);
+        context.eval(SANDBOX);
         return new Warm(context, console, jail);
     }
 
@@ -111,7 +116,7 @@ final class PythonContexts {
         }
 
         /**
-         * Uses the {@code Kit} of prelude.py.
+         * Uses the {@code SandboxedKit} of sandbox.py.
          *
          * @param path must be the same for each call
          * @param root the directory from which it may import
@@ -125,8 +130,8 @@ final class PythonContexts {
                     inside -> {
                         if (kit == null) {
                             kit = inside.getBindings("python")
-                                    .getMember("Kit")
-                                    .newInstance(path.toString(), root.toString());
+                                    .getMember("SandboxedKit")
+                                    .newInstance(path.toString(), root.toString(), Python.DECLARE_SYSTEM);
                         }
                         return use.apply(kit).asString();
                     },

@@ -27,6 +27,7 @@ import java.util.Set;
  * version  = "1.0"
  * needs    = [exec, network]
  * remote   = false
+ * python   = system
  * synchronous = true
  * timeouts { restore = 30s, remove = 10s, quickCheck = 5s, recover = 30s, release = 0s }
  * parameters {
@@ -40,7 +41,7 @@ import java.util.Set;
 final class ScriptDescription {
 
     private static final Set<String> KEYS =
-            Set.of("name", "summary", "version", "timeouts", "parameters", "needs", "remote", "synchronous");
+            Set.of("name", "summary", "version", "timeouts", "parameters", "needs", "remote", "synchronous", "python");
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
     private static final Set<String> PARAMETER = Set.of("type", "default", "min", "max", "values", "required", "help");
 

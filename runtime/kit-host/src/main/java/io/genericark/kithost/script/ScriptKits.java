@@ -76,7 +76,7 @@ public final class ScriptKits {
     }
 
     /** The same for some of the entries. {@link #reload} makes it ask again. */
-    ScriptKits(Path directory, Children children, Python python, Path work, Predicate<Path> isWanted) {
+    public ScriptKits(Path directory, Children children, Python python, Path work, Predicate<Path> isWanted) {
         this.directory = directory.toAbsolutePath().normalize();
         this.isWanted = isWanted;
         this.snapshots = new Snapshots(this.directory, work);

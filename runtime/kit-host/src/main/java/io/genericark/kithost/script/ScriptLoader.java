@@ -8,6 +8,7 @@ import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.text.TextFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,9 +157,17 @@ final class ScriptLoader {
         if (language.equals(JAVASCRIPT)) {
             return new JavaScriptFile(file, copy);
         }
-        return python.isGraalPy()
+        return !isSystemDeclared(file) && python.isGraalPy()
                 ? new GraalPythonFile(file, copy, contexts())
                 : new SystemPythonFile(Python.interpreter(), file, copy, children);
+    }
+
+    private static boolean isSystemDeclared(Path file) {
+        try {
+            return Python.isSystemDeclaredIn(Files.readString(file, StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            throw new UncheckedIOException(file + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     private PythonContexts contexts() {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,7 +72,7 @@ public final class ShippedKits {
     }
 
     /**
-     * Loads the requested kits, and returns the others.
+     * Loads the requested kits, and returns the others. A kit whose first load has timed out is among those: nothing is wrong with it.
      *
      * @param isOverridden whether the node has something else under a name; such a kit is left out
      * @param found receives each loaded kit
@@ -92,10 +93,25 @@ public final class ShippedKits {
         if (differs) {
             scripts.reload();
         }
+        Set<String> decided = new HashSet<>();
+        Set<String> slow = new HashSet<>();
         if (differs || !next.isEmpty()) {
-            scripts.load(found, refused);
+            scripts.load(
+                    kit -> {
+                        decided.add(kit.kit().descriptor().name());
+                        found.accept(kit);
+                    },
+                    file -> {
+                        if (!file.willBeRetried()) {
+                            refused.accept(file);
+                        } else if (!decided.contains(file.kit())) {
+                            slow.add(file.kit());
+                        }
+                    });
         }
-        return offered.stream().filter(kit -> !next.contains(kit.name())).toList();
+        return offered.stream()
+                .filter(kit -> !next.contains(kit.name()) || slow.contains(kit.name()))
+                .toList();
     }
 
     /** The kit of this name that the last load has loaded, as it is now. */

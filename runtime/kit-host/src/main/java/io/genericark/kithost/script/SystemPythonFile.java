@@ -111,7 +111,7 @@ final class SystemPythonFile implements ScriptFile {
             if (said.answer == null || result.ending() != ChildResult.Ending.EXITED) {
                 throw withoutAnswer(result, said.place);
             }
-            return Python.withoutError(said.answer);
+            return GuestErrors.withoutError(said.answer);
         } catch (InterruptedException e) {
             String why = ("interrupted " + said.place).strip();
             throw new KitException(KitException.Kind.INDETERMINATE, "the script was stopped", why, "");

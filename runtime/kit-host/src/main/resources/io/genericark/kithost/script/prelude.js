@@ -1,16 +1,17 @@
 // The interface between a JavaScript kit and the kit-host. It passes only JSON texts, so that neither side can keep or
-// change an object of the other. `host(name, json)` returns {value} or {error: {kind, message}}.
+// change an object of the other. `host(name, json)` returns {value} or {error: {kind, message, health}}.
 (host, facts, kit) => {
   class KitError extends Error {
-    constructor(kind, message) {
+    constructor(kind, message, health) {
       super(message);
       this.kind = kind;
+      if (health) this.health = health; // the result of a check that does not catch it
     }
   }
 
   const call = (name, args = {}) => {
     const answer = JSON.parse(host(name, JSON.stringify(args)));
-    if (answer.error) throw new KitError(answer.error.kind, answer.error.message);
+    if (answer.error) throw new KitError(answer.error.kind, answer.error.message, answer.error.health);
     return answer.value;
   };
 
@@ -40,7 +41,8 @@
       }
       const left = limit - (began - call('timeLeft'));
       if (left <= 0) {
-        throw new KitError('INDETERMINATE', `${what}: not true within ${limit} ms; last result: ${shown(last)}`);
+        const text = `${what}: not true within ${limit} ms; last result: ${shown(last)}`;
+        throw new KitError('INDETERMINATE', text, last?.health);
       }
       call('sleep', { millis: Math.min(interval, left) });
     }
@@ -75,6 +77,7 @@
     letGo: (argv) => call('letGo', { argv }),
     warn: (message) => call('warn', { message: String(message) }),
     exec: (argv, options = {}) => call('exec', { ...options, argv: argv.map(String) }),
+    spawn: (argv, options = {}) => call('spawn', { ...options, argv: argv.map(String) }),
     processes: (which) => call('processes', which),
     kill: (pid, signal = 'TERM') => call('kill', { pid, signal }),
     tcpConnect: (address, port, timeout = 1000) => call('tcpConnect', { address, port, timeout }),

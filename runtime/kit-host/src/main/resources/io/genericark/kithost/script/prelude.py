@@ -1,6 +1,6 @@
 """The interface between a Python kit and the kit-host. It passes only JSON texts, so that neither side can keep or
-change an object of the other. `host(name, json)` returns {value} or {error: {kind, message}}. The same on GraalPy and
-on python3."""
+change an object of the other. `host(name, json)` returns {value} or {error: {kind, message, health}}. The same on
+GraalPy and on python3."""
 
 import json
 import os
@@ -9,14 +9,17 @@ import types
 
 MARGIN = 100  # milliseconds before the action times out, so that the kit's own message is reported
 KINDS = ("TRANSIENT", "INDETERMINATE", "DENIED", "BROKEN", "NOT_STARTED")
+FAILURES = {"builtins.ConnectionRefusedError", "builtins.ProcessLookupError", "urllib.error.HTTPError"}
+SILENCES = {"builtins.TimeoutError", "builtins.ConnectionResetError", "socket.timeout", "subprocess.TimeoutExpired"}
 
 
 class KitError(Exception):
     """Raised when the kit-host refuses a call; a kit can raise it to set the kind of its failure."""
 
-    def __init__(self, kind, message):
+    def __init__(self, kind, message, health=None):
         super().__init__(message)
         self.kind = kind
+        self.health = health  # the result of a check that does not catch it
 
 
 class Fields(dict):
@@ -108,7 +111,7 @@ class Context:
             given = {key: value for key, value in arguments.items() if value is not None}
             answer = json.loads(str(host(function, json.dumps(given))))
             if "error" in answer:
-                raise KitError(answer["error"]["kind"], answer["error"]["message"])
+                raise KitError(**answer["error"])
             return answer.get("value")
 
         own = self.__dict__
@@ -156,6 +159,18 @@ class Context:
             )
         )
 
+    def spawn(self, argv, log=None, user=None, cwd=None, env=None, secret_env=None, shared=False):
+        return self._call(
+            "spawn",
+            argv=[str(word) for word in argv],
+            log=None if log is None else str(log),
+            user=user,
+            cwd=None if cwd is None else str(cwd),
+            env=env,
+            secretEnv=secret_env,
+            shared=shared,
+        )
+
     def processes(self, tag=None, pid_file=None, name=None, user=None):
         file = None if pid_file is None else str(pid_file)
         found = self._call("processes", tag=tag, pidFile=file, name=name, user=user)
@@ -194,7 +209,7 @@ class Context:
             if left <= 0:
                 seen = message(last) if isinstance(last, Exception) else safe(repr, last)
                 text = "{}: not true within {} ms; last result: {}".format(what, limit, seen)
-                raise KitError("INDETERMINATE", text)
+                raise KitError("INDETERMINATE", text, health(last))
             self.sleep(min(interval, left))
 
     def read_file(self, path):
@@ -214,7 +229,7 @@ class Context:
 
 
 class Kit:
-    """A kit's file, loaded on first use. Returns JSON texts: {value} or {error: {kind, message, place}}."""
+    """A kit's file, loaded on first use. Returns JSON texts: {value} or {error: {kind, message, place, ...}}."""
 
     def __init__(self, path, root):
         self._path = path
@@ -273,9 +288,19 @@ class Kit:
             return json.dumps({"error": self._error(thrown)})
 
     def _error(self, thrown):
-        text = message(thrown)
-        has_advice = ". Next: " in text or ". Next, " in text  # the place would read as part of the command
-        return {"kind": kind(thrown), "message": text, "place": "" if has_advice else self._place(thrown)}
+        calls = self._calls(thrown)
+        if isinstance(thrown, SyntaxError) and self._is_own(thrown.filename):
+            place = line(thrown.filename, thrown.lineno)
+        else:
+            place = line(*calls[0][1:]) if calls else "at an unknown line"
+        stack = ["at {} ({}:{})".format(name, os.path.basename(file), number) for name, file, number in calls[:100]]
+        return {
+            "kind": kind(thrown),
+            "message": message(thrown),
+            "place": place,
+            "health": health(thrown),
+            "stack": stack,
+        }
 
     def place_of(self, frame):
         """The innermost running line of the kit's own files."""
@@ -283,17 +308,16 @@ class Kit:
             frame = frame.f_back
         return "" if frame is None else line(frame.f_code.co_filename, frame.f_lineno)
 
-    def _place(self, thrown):
-        """The innermost line of the kit's own files."""
-        place = "at an unknown line"
-        if isinstance(thrown, SyntaxError) and self._is_own(thrown.filename):
-            return line(thrown.filename, thrown.lineno)
+    def _calls(self, thrown):
+        """Function, file and line of the calls in the kit's own files, innermost first."""
+        calls = []
         step = thrown.__traceback__
         while step is not None:
-            if self._is_own(step.tb_frame.f_code.co_filename):
-                place = line(step.tb_frame.f_code.co_filename, step.tb_lineno)
+            code = step.tb_frame.f_code
+            if self._is_own(code.co_filename):
+                calls.append((code.co_name, code.co_filename, step.tb_lineno))
             step = step.tb_next
-        return place
+        return calls[::-1]
 
     def _is_own(self, file):
         return file is not None and str(file).startswith(self._root + os.sep)
@@ -317,6 +341,22 @@ def kind(thrown):
         return thrown.kind if thrown.kind in KINDS else "BROKEN"
     except BaseException:  # an attribute may run code of the kit
         return "BROKEN"
+
+
+def health(thrown):
+    """What an error says about the service. Libraries wrap the error of the operating system, often several times."""
+    for _ in range(10):
+        if not isinstance(thrown, Exception):
+            break
+        if isinstance(thrown, KitError):
+            return thrown.health if getattr(thrown, "health", None) in ("failed", "unanswered") else ""
+        names = {each.__module__ + "." + each.__name__ for each in type(thrown).__mro__}
+        if names & FAILURES:
+            return "failed"
+        if names & SILENCES:
+            return "unanswered"
+        thrown = thrown.__cause__ or thrown.__context__
+    return ""
 
 
 def message(thrown):

@@ -56,6 +56,13 @@ class _Printed:
     def flush(self):
         pass
 
+    def isatty(self):
+        return False
+
+    def fileno(self):
+        """For child processes. What they write is logged when the action ends."""
+        return 2
+
 
 if "function" in request:
     sys.stdout = sys.stderr = _Printed()

@@ -39,6 +39,21 @@ class ConformanceTest {
     }
 
     @Test
+    void aCheckThatIsUnknownForAFrozenServiceDoesNotPass() throws Exception {
+        var scripts = Files.createDirectories(directory.resolve("scripts"));
+        Files.writeString(scripts.resolve("blind.js"), """
+            export function restore(ctx) { ctx.spawn(['sleep', 600]); }
+            export function remove(ctx) { ctx.processes({ tag: ctx.tag }).forEach((each) => ctx.kill(each.pid, 'KILL')); }
+            export function quickCheck(ctx) { throw new Error('no eyes'); }
+            """);
+
+        var results = run(Subject.of("blind", Map.of(), scripts, directory), only("frozen"));
+
+        assertThat(failed(results)).containsExactly("frozen");
+        assertThat(failure(results, "frozen").text()).contains("UNKNOWN", "moves nothing");
+    }
+
+    @Test
     @Tag("long")
     void twoResourcesOfOneKitMayWriteToTheSameLog() throws Exception {
         var first = FreePort.next();

@@ -50,8 +50,6 @@ class ShippedKitsTest {
 
     /** On a busy machine, the first start of a script engine may time out; the load is then retried. */
     private static boolean isDecided(ShippedKits shipped) {
-        List<RefusedFile> refused = new ArrayList<>();
-        var _ = shipped.load(_ -> false, _ -> {}, refused::add);
-        return refused.stream().noneMatch(file -> file.reason().contains("will be retried"));
+        return shipped.load(_ -> false, _ -> {}, _ -> {}).isEmpty();
     }
 }

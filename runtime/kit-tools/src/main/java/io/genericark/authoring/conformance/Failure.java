@@ -69,22 +69,31 @@ final class Failure {
                 .toList();
     }
 
-    /** By deepCheck, if the kit has one. A kit without it may miss the failure; the result then says so. */
+    /** A node acts on a deepCheck that fails, and on a quickCheck that fails or gets no answer. */
     private static String noticed(KitFixture fixture) throws Exception {
         if (fixture.can(Ability.DEEP_CHECK)) {
             FromHost.Finished deep = fixture.act(KitAction.DEEP_CHECK);
+            if (deep.outcome() == Outcome.FAILED) {
+                return "deepCheck returned " + KitFixture.said(deep);
+            }
             if (deep.outcome() == Outcome.HEALTHY) {
                 throw new Broken(
                         "the service was frozen, but deepCheck returned HEALTHY",
                         "make deepCheck send the service a request that only a working service can answer");
             }
-            return "deepCheck returned " + KitFixture.said(deep);
         }
         FromHost.Finished quick = fixture.quickCheck();
-        return quick.outcome() == Outcome.HEALTHY
-                ? "not detected: quickCheck returned HEALTHY, and the kit has no deepCheck. One that sends the"
-                        + " service a request would detect it"
-                : "quickCheck returned " + KitFixture.said(quick);
+        if (quick.outcome() == Outcome.FAILED || quick.outcome() == Outcome.UNANSWERED) {
+            return "quickCheck returned " + KitFixture.said(quick);
+        }
+        if (quick.outcome() == Outcome.HEALTHY && !fixture.can(Ability.DEEP_CHECK)) {
+            throw new NotTried(
+                    "not detected: quickCheck returned HEALTHY, and the kit has no deepCheck. A check that sends the"
+                            + " service a request would detect it");
+        }
+        throw new Broken(
+                "the service was frozen, but quickCheck returned " + KitFixture.said(quick) + ", which moves nothing",
+                "when the service does not answer, return 'unanswered' from quickCheck, or 'failed' from deepCheck");
     }
 
     /** A check judges the service as it is. It does not repeat a choice that only a restore has to make. */

@@ -52,7 +52,8 @@ public final class KitFixture implements AutoCloseable {
     private KitFixture(Subject subject, Path directory) {
         this.subject = subject;
         this.place = TrialHost.Place.of(
-                subject.scripts(), subject.plugins(), subject.secrets(), directory, subject.python());
+                        subject.scripts(), subject.plugins(), subject.secrets(), directory, subject.python())
+                .only(Set.of(subject.kit()));
         resources.add(TestedResource.of(subject.id(), subject.parameters()));
     }
 

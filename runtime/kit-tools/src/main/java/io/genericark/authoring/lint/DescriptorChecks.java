@@ -61,6 +61,9 @@ final class DescriptorChecks {
 
     private static List<LintFinding> abilities(KitInfo kit) {
         List<LintFinding> findings = new ArrayList<>();
+        if (kit.abilities().contains(Ability.FENCE)) {
+            return findings; // it has no resources
+        }
         if (!kit.abilities().contains(Ability.QUICK_CHECK)) {
             findings.add(LintFinding.warning(
                     kit.source(),

@@ -58,6 +58,9 @@ final class ScriptText {
                 }
             }
         }
+        if (python) {
+            findings.addAll(SandboxedPython.findings(file, lines));
+        }
         return findings;
     }
 

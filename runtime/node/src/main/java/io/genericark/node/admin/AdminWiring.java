@@ -21,7 +21,7 @@ public record AdminWiring(
     public void open(HistoryRecorder history, DelayHistory delays) throws IOException {
         var settings = node.settings();
         var logs = new NodeLogs(settings, node.replicatedState(), delays);
-        var answers = new OwnAnswers(logs, checks.rehearsals(), monitoring::report, node.events()::post);
+        var answers = new OwnAnswers(logs, checks.rehearsals(), monitoring::report, node.events()::post, kits.pushed());
         var peers = new PeerRequests(node.self(), node::state, node.log()::ask, answers::answer);
         node.log().answerWith(peers::answer);
         node.open(AdminServer.start(

@@ -22,6 +22,7 @@ import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
+import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
@@ -33,7 +34,6 @@ import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.common.TimingInForce;
 import io.genericark.node.execution.KitAnswers;
-import io.genericark.node.execution.KitDiagnostics;
 import io.genericark.node.execution.KitHosts;
 import io.genericark.node.kits.PluginChanges;
 import io.genericark.node.kits.ScriptsDirectory;
@@ -53,6 +53,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -71,6 +72,7 @@ final class NodeAdmin implements AdminService {
     private final ConsensusLog log;
     private final KitHosts kitHosts;
     private final ScriptsDirectory scripts;
+    private final PushReview pushReview;
     private final Supplier<NodeReport> report;
     private final Supplier<AdminReply.Configured> configured;
     private final PluginChanges plugins;
@@ -90,6 +92,7 @@ final class NodeAdmin implements AdminService {
         log = node.log();
         kitHosts = parts.monitoring().executor().kitHosts();
         scripts = parts.kits().scripts();
+        pushReview = new PushReview(self, node::state, peers, parts.kits().pushed());
         report = parts.monitoring()::report;
         configured = () -> new AdminReply.Configured(
                 TimingInForce.explain(node.settings(), node.state()),
@@ -120,7 +123,14 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.GetSnapshot _ ->
                 new AdminReply.Snapshot(replicatedState.state().withoutContents(), report.get());
             case AdminRequest.Submit submit -> submit(submit, by);
-            case AdminRequest.PushKit push -> push(push, by);
+            case AdminRequest.PushKit push ->
+                withFiles(
+                        push,
+                        files -> submit(
+                                new Command.PushKit(push.name(), self, push.to(), files), push.timeoutMillis(), by));
+            case AdminRequest.ReviewPush(AdminRequest.PushKit push, var overwrite) ->
+                withFiles(push, files -> pushReview.ask(push.name(), push.to(), files, overwrite));
+            case AdminRequest.RunKit run -> new TracedActions(self, kitHosts).run(replicatedState.state(), run);
             case AdminRequest.KitFiles files -> kitFiles();
             case AdminRequest.InstallKit install -> install(install, by);
             case AdminRequest.Operations asked -> history.latest(asked);
@@ -176,8 +186,8 @@ final class NodeAdmin implements AdminService {
         }
     }
 
-    /** Pushes a kit as it is on this node's disk now, if it is usable here. */
-    private AdminReply push(AdminRequest.PushKit push, String by) {
+    /** Passes on the files of a kit as they are on this node's disk now, if it is usable here. */
+    private AdminReply withFiles(AdminRequest.PushKit push, Function<List<PushedFile>, AdminReply> then) {
         var read = kit(push.name()); // its files may just have been copied or changed
         var ready = kitHosts.kits();
         var found = ready.kits().stream()
@@ -200,9 +210,7 @@ final class NodeAdmin implements AdminService {
         try {
             var files = files(ready, Path.of(source), push.helpers());
             var problem = PushRules.problem(push.name(), files);
-            return problem == null
-                    ? submit(new Command.PushKit(push.name(), self, push.to(), files), push.timeoutMillis(), by)
-                    : failed(Failure.REFUSED, problem.text());
+            return problem == null ? then.apply(files) : failed(Failure.REFUSED, problem.text());
         } catch (IOException e) {
             return failed(Failure.REFUSED, "kit " + push.name() + " cannot be pushed: " + e.getMessage());
         }
@@ -253,10 +261,17 @@ final class NodeAdmin implements AdminService {
             return failed(Failure.REFUSED, problem.text());
         }
         try {
-            scripts.write(new PushedKit(install.name(), 0, self, install.to(), install.files(), 0));
+            var number = replicatedState.state().kits().pushes() + 1;
+            scripts.write(new PushedKit(install.name(), number, self, install.to(), install.files(), 0));
         } catch (IOException e) {
             return failed(Failure.REFUSED, "kit " + install.name() + " cannot be written: " + e.getMessage());
         }
+        // a backup is restored to replace what is there; each node keeps a copy of that
+        var _ = pushReview.ask(
+                install.name(),
+                install.to(),
+                install.files(),
+                replicatedState.state().nodes().keySet());
         return submit(
                 new Command.PushKit(install.name(), self, install.to(), install.files()), install.timeoutMillis(), by);
     }
@@ -422,7 +437,7 @@ final class NodeAdmin implements AdminService {
             return new AdminReply.Inspected(
                     answer.outcome().name(),
                     summary,
-                    lines(answer),
+                    AnswerText.lines(answer),
                     StandbyPreflights.resolved(state, inspect.tag(), self, answer.findings()),
                     answer.traces());
         } catch (ExecutionException | TimeoutException e) {
@@ -444,20 +459,6 @@ final class NodeAdmin implements AdminService {
             Thread.currentThread().interrupt();
             return failed(Failure.UNAVAILABLE, "the node is stopping");
         }
-    }
-
-    private static List<String> lines(FromHost.Finished finished) {
-        var lines = new ArrayList<String>();
-        finished.plan().ifPresent(plan -> {
-            plan.steps().forEach(s -> lines.add(KitDiagnostics.line(s)));
-            lines.addAll(plan.remarks());
-        });
-        for (var trace : finished.traces()) {
-            lines.add("from " + trace.from() + ": " + trace.verdict() + ", " + trace.reason());
-            trace.hops().forEach(h -> lines.add("  " + h.at() + " -> " + h.to() + "  (" + h.why() + ")"));
-        }
-        finished.snapshot().lines().forEach(lines::add);
-        return lines;
     }
 
     @Override

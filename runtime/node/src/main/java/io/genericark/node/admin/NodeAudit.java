@@ -74,6 +74,10 @@ final class NodeAudit {
             case AdminRequest.Submit submit -> CommandDescription.of(submit.command());
             case AdminRequest.PushKit push ->
                 "push kit " + push.name() + " to " + (push.to().isEmpty() ? "all nodes" : push.to());
+            case AdminRequest.ReviewPush review ->
+                review.overwrite().isEmpty()
+                        ? ""
+                        : "replace changes of kit " + review.push().name() + " on " + review.overwrite();
             case AdminRequest.InstallKit install -> "install kit " + install.name();
             case AdminRequest.ChangePlugin change -> change.change().word() + " plugin " + change.subject();
             case AdminRequest.Fence fence -> "fence " + fence.node();
@@ -96,6 +100,8 @@ final class NodeAudit {
                     AdminRequest.Kits _,
                     AdminRequest.OneKit _,
                     AdminRequest.KitFiles _,
+                    AdminRequest.KitEdits _,
+                    AdminRequest.RunKit _,
                     AdminRequest.Inspect _,
                     AdminRequest.Examine _,
                     AdminRequest.PlanRecovery _,
@@ -136,6 +142,8 @@ final class NodeAudit {
                     AdminReply.Rehearsed _,
                     AdminReply.KitList _,
                     AdminReply.KitFileList _,
+                    AdminReply.KitEdited _,
+                    AdminReply.KitRan _,
                     AdminReply.Inspected _,
                     AdminReply.Examined _,
                     AdminReply.RecoveryPlan _,

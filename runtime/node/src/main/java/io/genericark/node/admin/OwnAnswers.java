@@ -5,17 +5,23 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.node.checks.RehearsalScheduler;
+import io.genericark.node.kits.PushedKits;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What this node answers to requests that name it, whichever node they were given to. */
 record OwnAnswers(
-        NodeLogs logs, RehearsalScheduler rehearsals, Supplier<NodeReport> report, Consumer<NodeEvent> events) {
+        NodeLogs logs,
+        RehearsalScheduler rehearsals,
+        Supplier<NodeReport> report,
+        Consumer<NodeEvent> events,
+        PushedKits pushed) {
     AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);
             case AdminRequest.Audit asked -> logs.audit(asked);
             case AdminRequest.Measurements asked -> logs.measurements(asked);
+            case AdminRequest.KitEdits asked -> pushed.edits(asked);
             case AdminRequest.Checks _ -> checks();
             case AdminRequest.Rehearse asked -> rehearsals.begin(asked.tags());
             case AdminRequest.Rehearsals _ -> rehearsals.results();

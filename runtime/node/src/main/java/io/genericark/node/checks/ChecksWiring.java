@@ -24,6 +24,8 @@ public record ChecksWiring(PreflightMonitor preflights, RehearsalScheduler rehea
                 preflights::tick);
         var standbys = new StandbyMonitor(self, settings.standbyInterval(), port, node.clocks()::bootNanos);
         node.every(settings.standbyInterval(), "standby checks", standbys::tick);
+        var unknown = new UnknownChecks(self, node.clocks()::bootNanos);
+        node.problems().ask(() -> unknown.problems(node.state()));
         var data = new DataMonitor(self, port);
         node.every(DataMonitor.INTERVAL, "data checks", data::tick);
         var fencing = new FencingMonitor(self, settings.preflightInterval(), port, node.clocks()::bootNanos);

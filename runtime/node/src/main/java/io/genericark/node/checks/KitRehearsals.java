@@ -6,6 +6,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
+import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.node.execution.KitAnswers;
@@ -47,7 +48,7 @@ record KitRehearsals(NodeId self, Supplier<ClusterState> state, KitHosts kitHost
                 new RehearsalFindings(
                         finished.plan().stream()
                                 .flatMap(plan -> plan.steps().stream())
-                                .map(KitDiagnostics::line)
+                                .map(AnswerText::line)
                                 .toList(),
                         KitDiagnostics.problems(found).map(KitDiagnostics::cut).toList(),
                         found.stream()

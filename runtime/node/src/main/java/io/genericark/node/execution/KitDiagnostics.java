@@ -1,6 +1,5 @@
 package io.genericark.node.execution;
 
-import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
 import io.genericark.core.Diagnostic;
 import java.util.List;
@@ -19,13 +18,6 @@ public final class KitDiagnostics {
 
     public static Diagnostic cut(Diagnostic problem) {
         return new Diagnostic(problem.severity(), cut(problem.what()), cut(problem.why()), cut(problem.next()));
-    }
-
-    /** A kit may describe a step in one sentence, as its target. */
-    public static String line(Plannable.Step step) {
-        return step.target()
-                + (step.change().isEmpty() ? "" : ": " + step.change())
-                + (step.why().isEmpty() ? "" : "  (" + step.why() + ")");
     }
 
     /** The findings that are problems; not what is fine or could not be checked. */

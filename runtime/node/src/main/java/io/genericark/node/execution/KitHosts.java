@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +48,7 @@ public final class KitHosts implements FencingAttempts.Host {
     private final Consumer<NodeEvent> events;
     private final Consumer<FromHost.Ready> onKits;
     private final PendingRequests pending = new PendingRequests();
+    private final Map<Long, Consumer<FromHost.LogLine>> traces = new ConcurrentHashMap<>();
     private volatile Function<String, ClusterFacts> facts = _ -> ClusterFacts.NONE;
     private ReleaseCommand whenOrphaned;
     private SortedSet<String> used = Collections.emptySortedSet();
@@ -320,6 +322,37 @@ public final class KitHosts implements FencingAttempts.Host {
         return answer;
     }
 
+    /** The same with a trace. What the kit logs goes to {@code log} instead of the node's log. */
+    public synchronized CompletableFuture<FromHost.Finished> trace(
+            Resource resource,
+            KitAction action,
+            Map<String, String> parameters,
+            long timeoutMillis,
+            Consumer<FromHost.LogLine> log) {
+        if (kitHost == null) {
+            return notRunning();
+        }
+        var answer = new CompletableFuture<FromHost.Finished>();
+        var number = pending.inspection(answer);
+        var tag = resource.tag().value();
+        traces.put(number, log);
+        kitHost.start(new ActionRequest(
+                        number,
+                        tag,
+                        resource.id(),
+                        resource.kit(),
+                        action,
+                        parameters,
+                        0,
+                        0,
+                        timeoutMillis,
+                        0,
+                        longestCallMillis,
+                        facts.apply(tag))
+                .withTrace());
+        return answer.whenComplete((_, _) -> traces.remove(number));
+    }
+
     /** Has the kit-host scan its kits again; one that starts later does so anyway. */
     public synchronized void rescanKits() {
         if (kitHost != null) {
@@ -495,7 +528,12 @@ public final class KitHosts implements FencingAttempts.Host {
 
         @Override
         public void onLog(FromHost.LogLine line) {
-            LOG.atLevel(line.level()).log("{}: {}", line.tag(), line.text());
+            var trace = traces.get(line.actionId());
+            if (trace == null) {
+                LOG.atLevel(line.level()).log("{}: {}", line.tag(), line.text());
+            } else {
+                trace.accept(line);
+            }
         }
 
         @Override

@@ -5,12 +5,13 @@ import io.genericark.node.execution.ExecutionWiring;
 import java.io.IOException;
 
 /** Writes pushed kits to this node's disk, and reports the problems of kit files and secrets. */
-public record KitsWiring(ScriptsDirectory scripts, PluginChanges plugins) {
+public record KitsWiring(ScriptsDirectory scripts, PushedKits pushed, PluginChanges plugins) {
 
     public static KitsWiring open(NodeContext node, ExecutionWiring execution) throws IOException {
         var settings = node.settings();
         var kitHosts = execution.kitHosts();
         var scripts = new ScriptsDirectory(settings.scriptsDir(), settings.keyFile(), settings.secretsDir());
+        scripts.create();
         var pushed = node.open(new PushedKits(
                 node.self(),
                 scripts,
@@ -25,6 +26,7 @@ public record KitsWiring(ScriptsDirectory scripts, PluginChanges plugins) {
                         node.state(), node.self(), kitHosts.kits().refused()));
         return new KitsWiring(
                 scripts,
+                pushed,
                 new PluginChanges(
                         kitHosts,
                         node::state,

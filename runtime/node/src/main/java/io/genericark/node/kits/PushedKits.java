@@ -1,27 +1,39 @@
 package io.genericark.node.kits;
 
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
 import io.genericark.core.NodeId;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.state.ClusterState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes pushed kits to the scripts directory, each push once: later local changes are kept. Works from the current state, so that a node
  * that was away catches up. Has its own thread for the disk; a failed write is retried.
+ *
+ * <p>A push that would replace a file which no push has written waits until an operator has allowed that ({@link #edits}). Hashes decide,
+ * not times.
  */
-final class PushedKits implements AutoCloseable {
+public final class PushedKits implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PushedKits.class);
     private static final long AGAIN_MILLIS = 10_000;
 
@@ -34,7 +46,11 @@ final class PushedKits implements AutoCloseable {
             Thread.ofPlatform().name("pushed-kits").daemon().factory());
     private volatile ClusterState newest = ClusterState.EMPTY;
     private volatile SortedMap<String, PushedKit> seen = new TreeMap<>();
-    private SortedMap<String, TakenPushes.Taken> known;
+    private volatile SortedMap<String, TakenPushes.Taken> known;
+    /** By kit: the hashes of the changed files that its next push may replace. */
+    private final Map<String, Map<String, String>> mayReplace = new ConcurrentHashMap<>();
+    /** By kit: the last push of which the log says that it waits. */
+    private final Map<String, Long> waiting = new HashMap<>();
 
     /**
      * Starts to write pushes.
@@ -77,9 +93,10 @@ final class PushedKits implements AutoCloseable {
     private void work() {
         var pushed = newest.kits().pushed();
         var due = pushed.values().stream().filter(this::isDue).toList();
+        pushed.values().forEach(this::learnHashes);
         due.forEach(this::take);
         taken.accept(numbers(pushed));
-        if (!due.isEmpty()) {
+        if (due.stream().anyMatch(kit -> !isDue(kit))) {
             written.run();
         }
         if (pushed.values().stream().anyMatch(this::isDue)) {
@@ -89,7 +106,7 @@ final class PushedKits implements AutoCloseable {
 
     private boolean isDue(PushedKit kit) {
         var last = known.get(kit.name());
-        return kit.isFor(self) && (last == null || last.number() < kit.number());
+        return (kit.isFor(self) || kit.from().equals(self)) && (last == null || last.number() < kit.number());
     }
 
     /** Writes one push. The node that pushed it already has the files, and perhaps newer ones by now. */
@@ -97,21 +114,96 @@ final class PushedKits implements AutoCloseable {
         var paths = kit.files().stream().map(PushedFile::path).toList();
         try {
             if (!kit.from().equals(self)) {
+                if (waitsForOperator(kit)) {
+                    return;
+                }
                 scripts.write(kit);
-                scripts.delete(leftOut(kit.name(), paths));
+                scripts.delete(kit, leftOut(kit.name(), paths));
             }
-            var next = new TreeMap<>(known);
-            next.put(kit.name(), new TakenPushes.Taken(kit.number(), paths));
-            file.replace(next);
-            known = next;
+            remember(kit);
+            mayReplace.remove(kit.name());
             LOG.info("kit {} now matches the copy of {}, push {}", kit.name(), kit.from(), kit.number());
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             LOG.error(
                     "cannot write pushed kit {}, push {}: {}; retrying in {} s",
                     kit.name(),
                     kit.number(),
                     e.getMessage(),
                     AGAIN_MILLIS / 1000);
+        }
+    }
+
+    private void remember(PushedKit kit) throws IOException {
+        var next = new TreeMap<>(known);
+        next.put(kit.name(), TakenPushes.Taken.of(kit));
+        file.replace(next);
+        known = next;
+    }
+
+    /** Version 0.2.0 has noted no hashes, but the cluster still has the files. */
+    private void learnHashes(PushedKit kit) {
+        var last = known.get(kit.name());
+        if (last != null && last.hashes() == null && last.number() == kit.number()) {
+            try {
+                remember(kit);
+            } catch (IOException e) {
+                LOG.warn("cannot note the hashes of kit {}, so its next push will ask: {}", kit.name(), e.getMessage());
+            }
+        }
+    }
+
+    private boolean waitsForOperator(PushedKit kit) throws IOException {
+        var edits = replaced(kit.name(), ScriptsDirectory.hashes(kit.files()));
+        edits.entrySet().removeAll(lastPushed().entrySet());
+        edits.entrySet().removeAll(mayReplace.getOrDefault(kit.name(), Map.of()).entrySet());
+        if (!edits.isEmpty() && !Objects.equals(waiting.put(kit.name(), kit.number()), kit.number())) {
+            LOG.warn(
+                    "push {} of kit {} is not written, because it would replace this node's changes of {}. Next: ark kit push {}, on"
+                            + " the node with the right version",
+                    kit.number(),
+                    kit.name(),
+                    String.join(", ", edits.keySet()),
+                    kit.name());
+        }
+        return !edits.isEmpty();
+    }
+
+    /** The present hashes of the files that a push of these would change or delete. */
+    private SortedMap<String, String> replaced(String kit, SortedMap<String, String> files) throws IOException {
+        var paths = new ArrayList<>(files.keySet());
+        paths.addAll(leftOut(kit, List.copyOf(files.keySet())));
+        var now = scripts.hashesNow(paths);
+        now.entrySet().removeAll(files.entrySet());
+        return now;
+    }
+
+    /** The hash that each file had in the latest push of it that this node took part in. */
+    public SortedMap<String, String> lastPushed() {
+        var hashes = new TreeMap<String, String>();
+        known.values().stream()
+                .sorted(Comparator.comparingLong(TakenPushes.Taken::number))
+                .flatMap(push -> Stream.ofNullable(push.hashes()))
+                .forEach(hashes::putAll);
+        return hashes;
+    }
+
+    /** The files whose content would be lost: they were changed here, or by a push that the pushing node has not got. Blocks on the disk. */
+    public AdminReply edits(AdminRequest.KitEdits asked) {
+        try {
+            var pushed = lastPushed();
+            var edits = replaced(asked.kit(), asked.files());
+            edits.entrySet()
+                    .removeIf(now -> now.getValue().equals(pushed.get(now.getKey()))
+                            && now.getValue().equals(asked.base().get(now.getKey())));
+            if (asked.overwrite()) {
+                mayReplace.put(asked.kit(), edits);
+            }
+            return edits.isEmpty()
+                    ? AdminReply.KitEdited.nowhere()
+                    : new AdminReply.KitEdited(
+                            new TreeMap<>(Map.of(self, List.copyOf(edits.keySet()))), new TreeMap<>());
+        } catch (IOException | UncheckedIOException e) {
+            return new AdminReply.Failed(AdminReply.Failure.UNAVAILABLE, "its files cannot be read: " + e.getMessage());
         }
     }
 

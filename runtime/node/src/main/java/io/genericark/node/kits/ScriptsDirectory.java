@@ -3,10 +3,12 @@ package io.genericark.node.kits;
 import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
+import io.genericark.kitclient.plugins.ContentHash;
 import io.genericark.kitclient.protocol.ScriptDirectories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -17,18 +19,27 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads kits to push from the scripts directory, and writes pushed kits to it. Follows no symbolic link inside it, and never leaves it. A
- * file is replaced atomically: a reader sees the old one or the new one. Blocks on the disk; for one thread.
+ * file is replaced atomically: a reader sees the old one or the new one. Blocks on the disk; one thread writes.
  */
 public final class ScriptsDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(ScriptsDirectory.class);
     private static final List<String> LANGUAGES = List.of(".*\\.m?js", ".*\\.py");
     private static final String UNFINISHED = ".ark-push-";
+    private static final String REPLACED = ".replaced";
+    private static final int KEPT_PUSHES = 20;
 
     private final Path root;
     private final List<Path> secrets;
@@ -39,6 +50,39 @@ public final class ScriptsDirectory {
         this.secrets = Arrays.stream(secrets)
                 .map(path -> path.toAbsolutePath().normalize())
                 .toList();
+    }
+
+    /** Creates it, so that the first kit can be copied there. A node works without it. */
+    void create() {
+        try {
+            Files.createDirectories(root);
+        } catch (IOException e) {
+            LOG.warn("cannot create the scripts directory {}: {}", root, e.toString());
+        }
+    }
+
+    /** The hash of each file, by its path. */
+    public static SortedMap<String, String> hashes(List<PushedFile> files) {
+        var hashes = new TreeMap<String, String>();
+        files.forEach(file ->
+                hashes.put(file.path(), ContentHash.ofBytes(file.content().getBytes(StandardCharsets.US_ASCII))));
+        return hashes;
+    }
+
+    /** The same for the files that have these paths now. What a push cannot replace is left out. */
+    SortedMap<String, String> hashesNow(Collection<String> paths) throws IOException {
+        var hashes = new TreeMap<String, String>();
+        for (var path : paths) {
+            var target = inside(path);
+            if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS) && !isSecret(target)) {
+                requireNoLink(target);
+                hashes.putAll(
+                        Files.size(target) > PushRules.LARGEST_KIT
+                                ? Map.of(path, ContentHash.of(target))
+                                : hashes(List.of(file(target))));
+            }
+        }
+        return hashes;
     }
 
     /** True for the source of a script kit, which is not a jar. */
@@ -155,7 +199,7 @@ public final class ScriptsDirectory {
     }
 
     /**
-     * Writes the files of a pushed kit where they differ. Repeatable.
+     * Writes the files of a pushed kit where they differ, and keeps those that it replaces in {@code .replaced/KIT/PUSH}. Repeatable.
      *
      * @throws IOException when something is in the way; files before that one are written
      */
@@ -165,11 +209,11 @@ public final class ScriptsDirectory {
             throw new IOException(problem.text());
         }
         for (var file : kit.files()) {
-            write(file);
+            write(kit, file);
         }
     }
 
-    private void write(PushedFile file) throws IOException {
+    private void write(PushedKit kit, PushedFile file) throws IOException {
         var target = inside(file.path());
         var content = decode(file);
         makeDirectories(Objects.requireNonNull(target.getParent()));
@@ -184,6 +228,7 @@ public final class ScriptsDirectory {
         if (isSame(target, file.mode(), content)) {
             return;
         }
+        keep(kit, target);
         var unfinished = target.resolveSibling(UNFINISHED + target.getFileName());
         Files.deleteIfExists(unfinished);
         try {
@@ -198,6 +243,39 @@ public final class ScriptsDirectory {
             Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);
+        }
+    }
+
+    private void keep(PushedKit kit, Path target) throws IOException {
+        if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        var ofKit = root.resolve(REPLACED).resolve(kit.name());
+        var copy = ofKit.resolve(Long.toString(kit.number())).resolve(root.relativize(target));
+        makeDirectories(Objects.requireNonNull(copy.getParent()));
+        Files.copy(target, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        try (var channel = FileChannel.open(copy)) {
+            channel.force(true);
+        }
+        LOG.info("push {} of kit {} replaces {}; it is kept as {}", kit.number(), kit.name(), target, copy);
+        deleteOldCopies(ofKit, kit.number());
+    }
+
+    private static void deleteOldCopies(Path ofKit, long current) throws IOException {
+        var old = entries(ofKit).stream()
+                .map(directory -> String.valueOf(directory.getFileName()))
+                .filter(name -> name.matches("[1-9][0-9]{0,17}"))
+                .map(Long::valueOf)
+                .filter(number -> number < current)
+                .sorted(Comparator.reverseOrder())
+                .skip(KEPT_PUSHES - 1)
+                .toList();
+        for (var number : old) {
+            try (Stream<Path> files = Files.walk(ofKit.resolve(number.toString()))) {
+                for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
         }
     }
 
@@ -225,12 +303,13 @@ public final class ScriptsDirectory {
         }
     }
 
-    /** Deletes files of an earlier push; anything else is left alone. */
-    void delete(Collection<String> paths) throws IOException {
+    /** Deletes files of an earlier push that this one lacks, and keeps them as it keeps replaced ones. Anything else is left alone. */
+    void delete(PushedKit kit, Collection<String> paths) throws IOException {
         for (var path : paths) {
             var target = inside(path);
             requireNoLink(target);
             if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+                keep(kit, target);
                 Files.delete(target);
             }
         }

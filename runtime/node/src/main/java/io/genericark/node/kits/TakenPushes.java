@@ -1,5 +1,7 @@
 package io.genericark.node.kits;
 
+import io.genericark.core.kit.PushedFile;
+import io.genericark.core.kit.PushedKit;
 import io.genericark.durable.DurableFile;
 import io.genericark.durable.ReadResult;
 import io.genericark.durable.StateDirectory;
@@ -8,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,10 +24,21 @@ final class TakenPushes {
 
     private final DurableFile file;
 
-    /** One push that was written. */
-    record Taken(long number, List<String> files) {
+    /**
+     * One push that was written.
+     *
+     * @param hashes of its files, by path; null if version 0.2.0 has written it
+     */
+    record Taken(long number, List<String> files, @Nullable SortedMap<String, String> hashes) {
         Taken {
             files = List.copyOf(files);
+        }
+
+        static Taken of(PushedKit kit) {
+            return new Taken(
+                    kit.number(),
+                    kit.files().stream().map(PushedFile::path).toList(),
+                    ScriptsDirectory.hashes(kit.files()));
         }
     }
 

@@ -3,6 +3,8 @@ package io.genericark.node.kits;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
@@ -59,11 +61,73 @@ class PushedKitsTest {
             kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 1L, "other", 2L));
             assertThat(script("web.js")).as("after a restart").hasContent("edited");
+            assertThat(edits(kits, true, kits.lastPushed(), file("web.js", "pushed again")))
+                    .containsExactly("web.js");
             push("web", file("web.js", "pushed again"));
             kits.follow(state);
             assertThat(next()).isEqualTo(Map.of("web", 3L, "other", 2L));
             assertThat(script("web.js")).hasContent("pushed again");
+            assertThat(script(".replaced/web/3/web.js")).hasContent("edited");
         });
+    }
+
+    @Test
+    void anEditThatNoOperatorHasSeenIsNotReplaced() throws Exception {
+        push("web", file("web.js", "first"), file("lib/old.js", "first"));
+        running(kits -> {
+            kits.follow(state);
+            next();
+            assertThat(edits(kits, true, kits.lastPushed(), file("web.js", "second")))
+                    .isEmpty();
+            Files.writeString(script("lib/old.js"), "edited after the question");
+            push("web", file("web.js", "second"));
+            kits.follow(state);
+
+            assertThat(next()).isEqualTo(Map.of("web", 1L));
+            assertThat(script("web.js")).hasContent("first");
+            assertThat(script("lib/old.js")).hasContent("edited after the question");
+        });
+    }
+
+    @Test
+    void aPushThatThePushingNodeHasNotGotCountsAsAnEdit() throws Exception {
+        push("web", file("web.js", "newer"));
+        running(kits -> {
+            kits.follow(state);
+            next();
+            var base = ScriptsDirectory.hashes(List.of(file("web.js", "older")));
+
+            assertThat(edits(kits, false, base, file("web.js", "older"))).containsExactly("web.js");
+            assertThat(edits(kits, false, base, file("web.js", "newer"))).isEmpty();
+        });
+    }
+
+    @Test
+    void aPushThatAnEarlierVersionHasWrittenIsNoEdit() throws Exception {
+        push("web", file("web.js", "first"));
+        Files.createDirectories(home.resolve("scripts"));
+        Files.writeString(script("web.js"), "first");
+        try (var directory = StateDirectory.open(Files.createDirectories(home.resolve("state")))) {
+            directory
+                    .file("pushed-kits", 1)
+                    .replace("{\"kits\":{\"web\":{\"number\":1,\"files\":[\"web.js\"]}}}".getBytes(UTF_8));
+        }
+        running(kits -> {
+            kits.follow(state);
+            next();
+            push("web", file("web.js", "second"));
+            kits.follow(state);
+
+            assertThat(next()).isEqualTo(Map.of("web", 2L));
+            assertThat(script("web.js")).hasContent("second");
+        });
+    }
+
+    private static List<String> edits(
+            PushedKits kits, boolean overwrite, SortedMap<String, String> base, PushedFile file) {
+        var reply = kits.edits(
+                new AdminRequest.KitEdits(B, "web", ScriptsDirectory.hashes(List.of(file)), base, overwrite));
+        return ((AdminReply.KitEdited) reply).files().getOrDefault(B, List.of());
     }
 
     @Test
@@ -79,6 +143,7 @@ class PushedKitsTest {
             next();
             assertThat(script("web/restore")).hasContent("2");
             assertThat(script("web/recover")).doesNotExist();
+            assertThat(script(".replaced/web/3/web/recover")).hasContent("1");
             assertThat(script("web/data")).exists();
             assertThat(script("lib/shared.js")).exists();
         });

@@ -121,8 +121,9 @@ class ScriptsDirectoryTest {
         }
         assertThat(outside.resolve("target.js")).hasContent("mine");
         assertThat(outside.resolve("restore")).doesNotExist();
-        assertThatThrownBy(() -> scripts.delete(List.of("web/target.js"))).hasMessageContaining("symbolic link");
-        assertThatThrownBy(() -> scripts.delete(List.of("../outside/target.js")))
+        assertThatThrownBy(() -> scripts.delete(kit(List.of()), List.of("web/target.js")))
+                .hasMessageContaining("symbolic link");
+        assertThatThrownBy(() -> scripts.delete(kit(List.of()), List.of("../outside/target.js")))
                 .hasMessageContaining("is outside");
         assertThat(outside.resolve("target.js")).exists();
     }

@@ -90,6 +90,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
             case AdminRequest.GetSnapshot _ -> new AdminReply.Snapshot(state, original.report());
             case AdminRequest.Submit(Command command, long _) -> submit(command);
             case AdminRequest.PushKit push -> new AdminReply.Submitted(apply(pushed(push)));
+            case AdminRequest.ReviewPush _ -> AdminReply.KitEdited.nowhere();
             case AdminRequest.Kits _, AdminRequest.OneKit _ -> kits.apply(request);
             case AdminRequest.Watch _,
                     AdminRequest.Status _,
@@ -105,6 +106,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
                     AdminRequest.Configuration _,
                     AdminRequest.Plugins _,
                     AdminRequest.KitFiles _,
+                    AdminRequest.RunKit _,
                     AdminRequest.InstallKit _,
                     AdminRequest.ChangePlugin _ ->
                 new AdminReply.Failed(AdminReply.Failure.REFUSED, "this defines nothing of a cluster");

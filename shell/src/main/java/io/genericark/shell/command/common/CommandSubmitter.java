@@ -99,10 +99,7 @@ public final class CommandSubmitter {
 
     /** The same for a kit of the node. */
     public void quietly(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
-        await(
-                answer(ark.node().push(push).outcome()).index(),
-                options,
-                snapshot -> Progress.pushed(snapshot, push.name()));
+        await(reviewAndPush(push).index(), options, snapshot -> Progress.pushed(snapshot, push.name()));
     }
 
     /** The same for a kit that the node does not have yet. */
@@ -138,8 +135,12 @@ public final class CommandSubmitter {
 
     /** Pushes a kit of the node; waits until all nodes have written it if the options say so. */
     public int push(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
-        return service(
-                answer(ark.node().push(push).outcome()), options, snapshot -> Progress.pushed(snapshot, push.name()));
+        return service(reviewAndPush(push), options, snapshot -> Progress.pushed(snapshot, push.name()));
+    }
+
+    private Answer reviewAndPush(AdminRequest.PushKit push) {
+        new PushQuestion(ark).ask(push);
+        return answer(ark.node().push(push).outcome());
     }
 
     private int service(Answer answer, WaitOptions options, Function<ClusterSnapshot, Progress> towards)

@@ -2,6 +2,7 @@ package io.genericark.shell.command.common;
 
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.Scratch;
+import io.genericark.config.ArkConfig;
 import io.genericark.core.Message;
 import io.genericark.kitclient.TrialHost;
 import io.genericark.kitclient.plugins.PluginDirectories;
@@ -12,7 +13,6 @@ import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.ScriptDirectories;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
-import io.genericark.shell.session.NodeAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -52,16 +53,25 @@ public final class LocalKits {
                     "directory of kit jars; default: ./plugins, else that of this installation or of installed kits")
     private @Nullable Path plugins;
 
+    /** That of the node; only a guess until its configuration is read. */
+    private Path ownScripts = OWN_SCRIPTS;
+
+    private @Nullable SortedMap<String, Path> used;
+
     /**
      * A kit and the directories that it is loaded from.
      *
      * @param kit its name, or the name of its file
      */
     public record Place(String kit, Path scripts, Path plugins) {
-        /** Loads all kits of the two directories, including those that cannot be used. */
-        public FromHost.Ready load() throws InterruptedException {
+        /**
+         * Loads kits of the two directories, including those that cannot be used.
+         *
+         * @param wanted their names or files; empty for all
+         */
+        public FromHost.Ready load(Set<String> wanted) throws InterruptedException {
             try {
-                return Scratch.kits(scripts, plugins);
+                return Scratch.kits(scripts, plugins, wanted);
             } catch (TrialHost.Lost e) {
                 throw new CommandFailure(
                         Exit.FAILED, Message.of("kits of {} cannot be loaded: {}", scripts, e.getMessage()));
@@ -71,7 +81,7 @@ public final class LocalKits {
         }
 
         public KitInfo find() throws InterruptedException {
-            var ready = load();
+            var ready = load(Set.of(kit));
             return KitChoice.find(ready, kit)
                     .orElseThrow(() -> new CommandFailure(
                             Exit.NOT_FOUND,
@@ -81,16 +91,16 @@ public final class LocalKits {
     }
 
     /** The place of a kit, given by its name or file. */
-    public Place of(String given, NodeAccess node) {
+    public Place of(String given, Ark ark) {
         var file = Path.of(given);
         if (isKitFile(file)) {
             return place(String.valueOf(file.getFileName()), file);
         }
         var isAuthors = hasPlugin(Path.of("plugins"), given)
                 || Stream.of(Path.of("scripts"), Path.of("")).anyMatch(here -> isAuthors(here) && holds(here, given));
-        var used = isAuthors ? null : usedBy(node).get(KitChoice.bare(given));
-        if (used != null) {
-            return place(given, used);
+        var ofNode = isAuthors ? null : usedBy(ark).get(KitChoice.bare(given));
+        if (ofNode != null) {
+            return place(given, ofNode);
         }
         return new Place(
                 given,
@@ -99,6 +109,12 @@ public final class LocalKits {
                         .findFirst()
                         .orElse(scripts().getFirst()),
                 withPlugin(plugins(), given));
+    }
+
+    /** Whether these are the files that the running node uses. */
+    public boolean isUsedByNode(Place place, Ark ark) {
+        var file = usedBy(ark).get(KitChoice.bare(place.kit()));
+        return file != null && place(place.kit(), file).equals(place);
     }
 
     private Place place(String kit, Path file) {
@@ -110,10 +126,10 @@ public final class LocalKits {
     }
 
     /** All kits of the node. None if options or the working directory say where kits are, or if no node answers. */
-    public List<Place> ofNode(NodeAccess node) {
+    public List<Place> ofNode(Ark ark) {
         return isAuthors(Path.of("scripts"))
                 ? List.of()
-                : usedBy(node).values().stream()
+                : usedBy(ark).values().stream()
                         .map(file -> place(String.valueOf(file.getFileName()), file))
                         .toList();
     }
@@ -126,15 +142,22 @@ public final class LocalKits {
     }
 
     /** The file of each kit of the node, also if it was refused. */
-    private SortedMap<String, Path> usedBy(NodeAccess node) {
+    private SortedMap<String, Path> usedBy(Ark ark) {
+        if (used == null) {
+            used = ask(ark);
+        }
+        return used;
+    }
+
+    private SortedMap<String, Path> ask(Ark ark) {
         var files = new TreeMap<String, Path>();
         if (scripts != null || plugins != null) {
             return files;
         }
         try {
-            var list = node.within(NODE_ANSWERS_WITHIN).kits();
+            var list = ark.node().within(NODE_ANSWERS_WITHIN).kits();
             list.unloaded().forEach(kit -> files.put(kit.name(), Path.of(kit.source())));
-            list.kits().forEach(kit -> files.put(kit.name(), Path.of(kit.source())));
+            list.kits().forEach(kit -> files.put(KitChoice.bare(kit.name()), Path.of(kit.source())));
             list.refused()
                     .forEach(file -> files.putIfAbsent(
                             new RefusedFile(file.source(), file.reason()).kit(), Path.of(file.source())));
@@ -142,7 +165,15 @@ public final class LocalKits {
             if (e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            // without a node, the directories of the package are searched
+            if (LocalNode.exists(ark)) {
+                ownScripts = LocalNode.config(ark, NodeConfigFile.USUAL)
+                        .map(ArkConfig::scriptsDir)
+                        .orElse(OWN_SCRIPTS);
+                ark.tell(Message.of(
+                        "warning: the node does not say which files it uses, so {} and the shipped kits are searched: {}",
+                        ownScripts,
+                        e.getMessage()));
+            }
         }
         return files;
     }
@@ -166,11 +197,10 @@ public final class LocalKits {
 
     private List<Path> scripts() {
         var directories = candidates(scripts, "scripts", "ark.home", "scripts");
-        if (scripts != null || names(OWN_SCRIPTS).findAny().isEmpty()) {
+        if (scripts != null || names(ownScripts).findAny().isEmpty()) {
             return directories;
         }
-        return Stream.of(
-                        directories.stream().filter(LocalKits::isAuthors), Stream.of(OWN_SCRIPTS), directories.stream())
+        return Stream.of(directories.stream().filter(LocalKits::isAuthors), Stream.of(ownScripts), directories.stream())
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
@@ -248,20 +278,7 @@ public final class LocalKits {
 
     /** The names of files and directories that look like script kits. */
     private static Stream<String> names(Path directory) {
-        if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
-            return Stream.of();
-        }
-        try (var entries = Files.list(directory)) {
-            return entries
-                    .filter(entry -> Files.isDirectory(entry)
-                            ? Files.exists(entry.resolve("restore"))
-                            : entry.toString().matches(".*\\.(js|mjs|py)"))
-                    .map(entry -> KitChoice.bare(String.valueOf(entry.getFileName())))
-                    .toList()
-                    .stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return KitChoice.scripts(directory).stream();
     }
 
     /** For completion: the script kits of the default directories. Reads them when it is asked, so that other commands do not. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the configuration of this machine's node, for commands that read its files and also work while it is stopped. */
 public final class NodeConfigFile {
-    private static final Path USUAL = Path.of("/etc/ark/ark.conf");
+    static final Path USUAL = Path.of("/etc/ark/ark.conf");
 
     private NodeConfigFile() {}
 

@@ -30,14 +30,15 @@ public final class ParameterNames implements Iterable<String> {
         }
     }
 
-    /** After {@code --kit}, or that of the resource after {@code resource set}, or after {@code kit test}. */
+    /** After {@code --kit}, or that of the resource after {@code resource set}, or after {@code kit test} or {@code run}. */
     private Optional<String> kit() {
         return after("--kit")
                 .or(() -> after("set")
                         .flatMap(tag -> Optional.ofNullable(
                                 ark.node().snapshot().state().resources().get(new Tag(tag))))
                         .map(Resource::kit))
-                .or(() -> after("test"));
+                .or(() -> after("test"))
+                .or(() -> after("run"));
     }
 
     private Optional<String> after(String word) {

@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             KitNewCommand.class,
             KitLintCommand.class,
+            KitRunCommand.class,
             KitTestCommand.class,
             KitDocsCommand.class,
             KitIamCommand.class
@@ -106,6 +107,7 @@ public final class KitCommand {
                             description = "only these nodes; default: all, including those that join later")
                     @Nullable
                     List<NodeId> to,
+            @Option(names = "--yes", description = "replace changes on other nodes without asking") boolean yes,
             @Mixin WaitOptions wait)
             throws InterruptedException {
         refuseArchive(KitCompatibility.bare(name));

@@ -29,7 +29,7 @@ final class KitDocsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var found = kits.of(kit, ark.node()).find();
+        var found = kits.of(kit, ark).find();
         var page = KitPage.of(found);
         var name = found.descriptor().name();
         ark.print(() -> page, () -> Json.document("ark.kit-docs/1", new Docs(name, page)), () -> List.of(name));

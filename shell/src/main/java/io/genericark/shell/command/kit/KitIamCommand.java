@@ -47,7 +47,7 @@ final class KitIamCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var found = kits.of(kit, ark.node()).find();
+        var found = kits.of(kit, ark).find();
         var name = found.descriptor().name();
         if (found.policy().isEmpty()) {
             throw new CommandFailure(

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,10 +86,10 @@ final class KitLintCommand implements Callable<Integer> {
     private Map<String, FromHost.Ready> sources() throws InterruptedException {
         var sources = new LinkedHashMap<String, FromHost.Ready>();
         var places = names.isEmpty()
-                ? kits.ofNode(ark.node())
-                : names.stream().map(name -> kits.of(name, ark.node())).toList();
+                ? kits.ofNode(ark)
+                : names.stream().map(name -> kits.of(name, ark)).toList();
         if (places.isEmpty()) {
-            var ready = kits.all().load();
+            var ready = kits.all().load(Set.of());
             Stream.concat(
                             ready.kits().stream().map(KitInfo::source),
                             ready.refused().stream().map(RefusedFile::file))
@@ -101,7 +102,11 @@ final class KitLintCommand implements Callable<Integer> {
             var directories = new LocalKits.Place("", place.scripts(), place.plugins());
             var ready = loaded.get(directories);
             if (ready == null) {
-                ready = directories.load();
+                ready = directories.load(places.stream()
+                        .filter(other -> other.scripts().equals(place.scripts())
+                                && other.plugins().equals(place.plugins()))
+                        .map(LocalKits.Place::kit)
+                        .collect(Collectors.toSet()));
                 loaded.put(directories, ready);
             }
             sources.put(source(ready, place), ready);

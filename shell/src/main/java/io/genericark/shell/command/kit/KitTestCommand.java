@@ -125,7 +125,7 @@ final class KitTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var place = kits.of(kit, ark.node());
+        var place = kits.of(kit, ark);
         var results = results(place, chosen());
         write(place.kit(), results);
         ark.print(

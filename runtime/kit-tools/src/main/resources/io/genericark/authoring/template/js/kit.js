@@ -18,9 +18,8 @@ const running = (ctx) => ctx.processes({ tag: ctx.tag }).map((process) => proces
 export function restore(ctx) {
   if (running(ctx).length > 0) return;
   ctx.gate(); // before each change: does this node still hold its lease?
-  const start = '"$@" </dev/null >/dev/null 2>&1 &';
-  ctx.exec(['sh', '-c', start, 'start', ctx.param('program'), ...ctx.param('arguments')]);
-  ctx.sleep(100);
+  ctx.spawn([ctx.param('program'), ...ctx.param('arguments')]);
+  ctx.sleep(100); // better: ctx.waitUntil(() => the service answers)
   if (running(ctx).length === 0) throw new Error(`${ctx.param('program')} exited immediately`);
   ctx.log.info('started', ctx.param('program'));
 }
@@ -33,7 +32,7 @@ export function remove(ctx) {
   }
 }
 
-/** Checks the service without changing anything. If possible, send the service a request: see ctx.tcpConnect. */
+/** Checks the service without changing anything. If possible, send the service a request: see ctx.http. */
 export function quickCheck(ctx) {
   return running(ctx).length > 0 || { health: 'failed', reason: `${ctx.param('program')} is not running` };
 }

@@ -4,6 +4,7 @@ kit = {
     "summary": "keeps one program running",
     "version": "0.1.0",
     "needs": ["exec", "processes"],  # everything else is refused
+    # "python": "system",  # for open(), socket, subprocess and installed packages
     "timeouts": {"restore": "30s", "remove": "15s", "quickCheck": "5s", "recover": "30s"},
     "parameters": {
         "program": {"type": "text", "default": "/bin/sleep", "help": "absolute path of the program"},
@@ -22,9 +23,8 @@ def restore(ctx):
     if running(ctx):
         return
     ctx.gate()  # before each change: does this node still hold its lease?
-    start = '"$@" </dev/null >/dev/null 2>&1 &'
-    ctx.exec(["sh", "-c", start, "start", ctx.param("program"), *ctx.param("arguments")])
-    ctx.sleep(100)
+    ctx.spawn([ctx.param("program"), *ctx.param("arguments")])
+    ctx.sleep(100)  # better: ctx.wait_until(lambda: the service answers)
     if not running(ctx):
         raise RuntimeError(f"{ctx.param('program')} exited immediately")
     ctx.log.info("started", ctx.param("program"))
@@ -44,7 +44,7 @@ def remove(ctx):
 
 
 def quick_check(ctx):
-    """Checks the service without changing anything. If possible, send the service a request: see ctx.tcp_connect."""
+    """Checks the service without changing anything. If possible, send the service a request: see ctx.http."""
     if running(ctx):
         return True
     return {"health": "failed", "reason": f"{ctx.param('program')} is not running"}

@@ -1,0 +1,102 @@
+# Runs after prelude.py, on GraalPy only. The sandbox hides the machine, so os.path.exists would answer False, and a
+# connection would seem refused. These functions raise an error instead. They explain the sandbox; they do not enforce it.
+import _posixsubprocess
+import _socket
+import _thread
+import builtins
+import io
+import pwd
+
+WITH_PATHS = ("stat", "lstat", "access", "listdir", "scandir", "readlink", "statvfs")
+CHANGING_FILES = (
+    "open mkdir rmdir remove unlink rename replace link symlink chmod chown utime truncate mkfifo chdir".split()
+)
+WITH_PROCESSES = "system popen kill killpg fork forkpty execv execve posix_spawn pipe".split()
+RESOLVING = ("getaddrinfo", "getnameinfo", "gethostbyname", "gethostbyname_ex", "gethostbyaddr", "gethostname")
+# They search for optional files of their own, and do without them.
+SEARCHING_MODULES = ("importlib", "_frozen_importlib", "linecache", "inspect", "gettext", "sysconfig", "platform")
+
+
+class SandboxError(BaseException):
+    """Not an Exception: a handler for a missing file or a refused connection must not take it for one."""
+
+    def __init__(self, what, instead, advice):
+        super().__init__("the sandbox has no access to " + what)
+        self.next = "{}, or use {}".format(advice, instead)
+
+
+class SandboxedKit(Kit):
+    """A kit that is told what the sandbox lacks, and how to leave it."""
+
+    def __init__(self, path, root, advice):
+        super().__init__(path, root)
+        self._advice = advice
+        self._guard_files()
+        self._guard(os, WITH_PROCESSES, "processes", "ctx.exec, ctx.spawn, ctx.processes or ctx.kill")
+        self._guard(_posixsubprocess, ["fork_exec"], "processes", "ctx.exec or ctx.spawn")
+        self._guard(pwd, ["getpwnam", "getpwuid", "getpwall"], "users", "ctx.exec")
+        self._guard(_thread, ["start_new_thread"], "threads", "one call after the other")
+        self._guard_sockets()
+
+    def _guard_files(self):
+        instead = "ctx.exists, ctx.list_dir, ctx.read_file or ctx.write_file"
+        self._guard(os, WITH_PATHS, "files", instead, lambda path=".", *_, **__: self._is_readable(path))
+        self._guard(os, CHANGING_FILES, "files", instead)
+
+        def only_reads(file, mode="r", *_, **__):
+            return self._is_readable(file) and not set(mode) & set("wax+")
+
+        self._guard(builtins, ["open"], "files", instead, only_reads)
+        io.open = builtins.open
+        resolve = os.path.realpath  # asks for each parent directory; the copy of the scripts has no links
+        os.path.realpath = lambda path, **options: (
+            os.path.normpath(path) if self._is_readable(path) else resolve(path, **options)
+        )
+
+    def _guard_sockets(self):
+        instead = "ctx.tcp_connect, ctx.http or ctx.dns"
+        self._guard(_socket, RESOLVING, "the network", instead)
+        advice = self._advice
+
+        class Socket(_socket.socket):
+            __slots__ = ()  # the module socket adds its own
+
+            def __init__(self, *_, **__):
+                raise SandboxError("the network", instead, advice)
+
+        _socket.socket = Socket
+
+    def _guard(self, module, names, what, instead, is_allowed=lambda *_, **__: False):
+        def guarded(function):
+            def call(*arguments, **options):
+                if not is_allowed(*arguments, **options) and self._is_asking(sys._getframe(1)):
+                    raise SandboxError(what, instead, self._advice)
+                return function(*arguments, **options)
+
+            return call
+
+        for name in names:
+            if hasattr(module, name):
+                setattr(module, name, guarded(getattr(module, name)))
+
+    def _is_readable(self, path):
+        if not isinstance(path, (str, bytes, os.PathLike)):
+            return True  # an open file, or a mistake that the function itself reports
+        name = os.path.normpath(os.fsdecode(path))
+        return name == self._root or self._is_own(name)
+
+    def _is_asking(self, frame):
+        """Whether the kit wants the answer, and not Python itself, as during an import."""
+        while frame is not None and not self._is_own(frame.f_code.co_filename):
+            if str(frame.f_globals.get("__name__")).startswith(SEARCHING_MODULES):
+                return False
+            frame = frame.f_back
+        return frame is not None
+
+    def _error(self, thrown):
+        error = super()._error(thrown)
+        if isinstance(thrown, SandboxError):
+            error.update(message=str(thrown), next=thrown.next)
+        elif isinstance(thrown, ImportError):
+            error["next"] = "for installed packages and modules in C, " + self._advice
+        return error

@@ -1,0 +1,49 @@
+package io.genericark.authoring.lint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.kithost.SampleKits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SandboxedPythonTest {
+    private static final String KIT = """
+            '''Does not call open(file) or os.system.'''
+            import json, socket
+            import subprocess  # os.listdir
+            kit = {%s}
+            TEMPLATE = open(__file__ + '.txt').read()
+            def remove(ctx):
+                if ctx.exists('open(') and os.path.exists(PID_FILE): pass
+            """;
+
+    private static List<LintFinding> findings(String description) {
+        return SandboxedPython.findings(
+                Path.of("shop.py"), KIT.formatted(description).lines().toList());
+    }
+
+    @Test
+    void eachKindOfUseIsNamedWithItsLineAndWhatToAdd() {
+        assertThat(findings("")).extracting(LintFinding::line).containsExactlyInAnyOrder(2, 3, 7);
+        assertThat(findings(""))
+                .allMatch(finding ->
+                        finding.diagnostic().next().startsWith("add 'python': 'system' to kit, or use ctx."));
+    }
+
+    @Test
+    void aKitThatDeclaresTheSystemsPythonHasNoFindings() {
+        assertThat(findings("'summary': 'a shop', \"python\": \"system\"")).isEmpty();
+        assertThat(findings("}  # 'python': 'system' {")).hasSize(3);
+    }
+
+    @Test
+    void theShippedKitsHaveNone() throws IOException {
+        for (var name : List.of("postgresql.py", "mariadb.py", "samba.py", "nfs-server.py")) {
+            var file = SampleKits.DIRECTORY.resolve(name);
+            assertThat(SandboxedPython.findings(file, Files.readAllLines(file))).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,363 @@
+package io.genericark.shell.command.kit;
+
+import io.genericark.admin.AdminReply.KitLogLine;
+import io.genericark.admin.AdminReply.KitRan;
+import io.genericark.admin.AdminRequest;
+import io.genericark.authoring.KitChoice;
+import io.genericark.authoring.TrialRun;
+import io.genericark.config.ArkConfig;
+import io.genericark.core.Message;
+import io.genericark.core.Tag;
+import io.genericark.core.resource.Resource;
+import io.genericark.kitclient.TrialHost;
+import io.genericark.kitclient.protocol.AnswerText;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Format;
+import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.LocalNode;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.NodeConfigFile;
+import io.genericark.shell.command.completion.KitNames;
+import io.genericark.shell.command.completion.ParameterNames;
+import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.render.KitRunText;
+import io.genericark.shell.render.Paint.Tone;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "run",
+        description = {
+            "Runs one action of a kit once, and shows its output, its calls of ctx, and the call stack of an error.",
+            "Needs no cluster. Refuses to start or stop anything with a kit that the cluster is using."
+        })
+final class KitRunCommand implements Callable<Integer> {
+    private static final List<KitAction> ACTIONS = List.of(
+            KitAction.RESTORE,
+            KitAction.REMOVE,
+            KitAction.QUICK_CHECK,
+            KitAction.RECOVER,
+            KitAction.DEEP_CHECK,
+            KitAction.PLAN,
+            KitAction.PREFLIGHT,
+            KitAction.STANDBY_CHECK,
+            KitAction.DATA_CHECK);
+    private static final Duration NODE_ANSWERS_WITHIN = Duration.ofSeconds(10);
+
+    /** For completion. */
+    static final class ActionNames extends TreeSet<String> {
+        private static final long serialVersionUID = 1;
+
+        ActionNames() {
+            super(ACTIONS.stream().map(KitAction::word).toList());
+        }
+    }
+
+    private record Ran(
+            String kit,
+            String action,
+            String tag,
+            String outcome,
+            String reason,
+            String warning,
+            long tookMillis,
+            List<KitLogLine> log,
+            List<String> answer) {}
+
+    private final Ark ark;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "KIT",
+            completionCandidates = KitNames.class,
+            description = "kit name or file")
+    private String kit = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "ACTION",
+            completionCandidates = ActionNames.class,
+            description = "restore, remove, quickCheck, recover, deepCheck, plan, preflight, standbyCheck or dataCheck")
+    private String word = "";
+
+    @Option(
+            names = "--resource",
+            paramLabel = "TAG",
+            completionCandidates = TagNames.class,
+            description = "take the parameters of this resource; default without --param: the kit's only resource")
+    private @Nullable Tag tag;
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = ParameterNames.class,
+            description = "a parameter of the resource; may be repeated")
+    private Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "how long the action may take; default: its usual timeout")
+    private Duration timeout = Duration.ZERO;
+
+    @Option(
+            names = "--secrets",
+            paramLabel = "DIR",
+            description = "secrets that the kit may use, one file each; default: those of the node, else ./secrets")
+    private @Nullable Path secrets;
+
+    @Option(
+            names = "--state",
+            paramLabel = "DIR",
+            description = "where runs keep their state for later runs; default: ~/.local/state/ark/kit-run")
+    private Path state = Path.of(String.valueOf(System.getProperty("user.home")), ".local", "state", "ark", "kit-run");
+
+    @Mixin
+    private LocalKits kits = new LocalKits();
+
+    KitRunCommand(Ark ark) {
+        this.ark = ark;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var action = action();
+        var place = kits.of(kit, ark);
+        var cluster = cluster(action);
+        var resource = cluster.flatMap(snapshot -> resource(snapshot, place.kit()));
+        if (resource.isPresent() && !action.changes() && parameters.isEmpty() && isOfNode(place, resource.get())) {
+            return onNode(resource.get(), action);
+        }
+        var config = LocalNode.exists(ark)
+                ? LocalNode.config(ark, NodeConfigFile.of(ark, null))
+                : Optional.<ArkConfig>empty();
+        var target = target(place, cluster, resource);
+        var printer = new Printer();
+        try (var trial = TrialRun.open(trialPlace(place, config, target), place.kit(), printer::add)) {
+            ark.tell(Message.of(
+                    "running {} of {} as {}, outside of the cluster",
+                    action.word(),
+                    trial.kit().source(),
+                    target.tag()));
+            return inTrial(trial, target, action, printer);
+        } catch (TrialRun.Unusable e) {
+            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{}. Next: ark kit lint {}", e.getMessage(), kit));
+        } catch (TrialHost.Lost e) {
+            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
+        }
+    }
+
+    private KitAction action() {
+        return ACTIONS.stream()
+                .filter(action -> action.word().equalsIgnoreCase(word.replaceAll("[-_]", "")))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        Exit.USAGE,
+                        Message.of(
+                                "{} cannot be run by hand; the actions are {}",
+                                word,
+                                String.join(" ", new ActionNames()))));
+    }
+
+    /** Empty on a machine without a node, and if the action needs nothing from a node that does not answer. */
+    private Optional<ClusterSnapshot> cluster(KitAction action) {
+        try {
+            return Optional.of(ark.node().within(NODE_ANSWERS_WITHIN).bareSnapshot());
+        } catch (CommandFailure e) {
+            if (e.exit() == Exit.INTERRUPTED || tag != null) {
+                throw e;
+            }
+            if (action.changes()
+                    && (LocalNode.exists(ark) || !ark.node().socket().equals(Ark.socketOf(Map.of())))) {
+                throw new CommandFailure(
+                        Exit.REFUSED,
+                        Message.of(
+                                "{} was not run: the node does not say what the cluster runs: {}",
+                                action.word(),
+                                e.getMessage()));
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Resource> resource(ClusterSnapshot snapshot, String name) {
+        var all = ClusterUse.resources(snapshot.state(), name);
+        if (tag != null) {
+            var named = Lookup.resource(snapshot, tag);
+            if (!all.contains(named)) {
+                throw new CommandFailure(Exit.USAGE, Message.of("{} has the kit {}, not {}", tag, named.kit(), name));
+            }
+            return Optional.of(named);
+        }
+        if (parameters.isEmpty() && all.size() > 1) {
+            throw new CommandFailure(
+                    Exit.USAGE,
+                    Message.of(
+                            "several resources have the kit {}: {}. Next: add --resource TAG, or --param NAME=VALUE",
+                            name,
+                            Message.words(all.stream().map(Resource::tag).toList())));
+        }
+        return all.stream().filter(_ -> parameters.isEmpty()).findFirst();
+    }
+
+    private boolean isOfNode(LocalKits.Place place, Resource resource) {
+        return resource.kit().indexOf(':') >= 0 || kits.isUsedByNode(place, ark);
+    }
+
+    private int onNode(Resource resource, KitAction action) {
+        ark.tell(Message.of("running {} of {} in this node's kit-host", action.word(), resource.tag()));
+        var ran = ark.node().run(new AdminRequest.RunKit(resource.tag(), action.word(), timeout.toMillis()));
+        ran.log().forEach(this::show);
+        return print(action, resource.tag().value(), ran);
+    }
+
+    private TrialRun.Target target(
+            LocalKits.Place place, Optional<ClusterSnapshot> cluster, Optional<Resource> resource) {
+        if (cluster.isEmpty() || resource.isEmpty()) {
+            return new TrialRun.Target(
+                    KitChoice.bare(place.kit()).replaceAll("[^A-Za-z0-9]", "-") + "-trial", "", parameters);
+        }
+        var all =
+                new TreeMap<>(resource.get().parametersOn(cluster.get().report().node()));
+        all.putAll(parameters);
+        return new TrialRun.Target(resource.get().tag().value(), resource.get().id(), all);
+    }
+
+    private TrialHost.Place trialPlace(LocalKits.Place place, Optional<ArkConfig> config, TrialRun.Target target) {
+        var secretsDir = Optional.ofNullable(secrets)
+                .or(() -> config.map(node -> node.kits().secretsDir()))
+                .orElse(Path.of("secrets"));
+        return TrialHost.Place.of(
+                place.scripts(),
+                place.plugins(),
+                secretsDir.toAbsolutePath(),
+                state.toAbsolutePath().normalize().resolve(URLEncoder.encode(target.tag(), StandardCharsets.UTF_8)),
+                config.map(node -> Python.valueOf(node.kits().python().name())).orElse(Python.AUTO));
+    }
+
+    /** The cluster is asked after the kit is loaded: only then is the name in a jar known, and loading takes a while. */
+    private int inTrial(TrialRun trial, TrialRun.Target target, KitAction action, Printer printer)
+            throws TrialHost.Lost, InterruptedException {
+        var name = trial.kit().descriptor().name();
+        var cluster = action.changes() ? cluster(action) : Optional.<ClusterSnapshot>empty();
+        cluster.flatMap(snapshot -> ClusterUse.objection(snapshot, name)).ifPresent(why -> {
+            throw new CommandFailure(Exit.REFUSED, Message.of("{} was not run: {}", action.word(), why));
+        });
+        var isClusters = cluster.filter(snapshot ->
+                        !ClusterUse.resources(snapshot.state(), name).isEmpty())
+                .isPresent();
+        if (isClusters) {
+            trial.killAtClose();
+        }
+        var finished = trial.run(target, action, timeout.isPositive() ? timeout : trial.timeout(action));
+        var code = print(action, target.tag(), printer.result(finished));
+        if (!action.leavesProcesses()
+                || finished.outcome() == Outcome.NOT_STARTED
+                || finished.outcome() == Outcome.UNSUPPORTED) {
+            return code;
+        }
+        if (!isClusters) {
+            ark.tell(Message.of(
+                    "What it has started stays, and no guard watches it. To stop it, run the action remove of {} with the same options",
+                    kit));
+            return code;
+        }
+        printer.close();
+        var removed = trial.run(target, KitAction.REMOVE, trial.timeout(KitAction.REMOVE));
+        if (removed.outcome() != Outcome.OK) {
+            throw new CommandFailure(
+                    Exit.FAILED,
+                    Message.of(
+                            "remove failed afterwards, so its processes were killed. Undo anything else before the cluster starts {}: {}",
+                            target.tag(),
+                            removed.reason()));
+        }
+        ark.tell(Message.of("{} was removed again, because the cluster may start it", target.tag()));
+        return code;
+    }
+
+    /** Shows the lines of an action as they come, until it is closed. */
+    private final class Printer {
+        private final List<KitLogLine> lines = new ArrayList<>();
+        private boolean isClosed;
+
+        synchronized void add(FromHost.LogLine line) {
+            if (!isClosed) {
+                lines.add(new KitLogLine(line.level().name(), line.text()));
+                show(lines.getLast());
+            }
+        }
+
+        synchronized KitRan result(FromHost.Finished finished) {
+            return new KitRan(
+                    finished.outcome().name(),
+                    finished.reason(),
+                    finished.warning(),
+                    finished.durationMillis(),
+                    lines,
+                    AnswerText.all(finished));
+        }
+
+        synchronized void close() {
+            isClosed = true;
+        }
+    }
+
+    private void show(KitLogLine line) {
+        if (ark.format() == Format.TABLE && !KitRunText.isOfCallStack(line)) {
+            ark.console().out().print(KitRunText.line(line, ark.console().page()));
+            ark.console().out().flush();
+        }
+    }
+
+    private int print(KitAction action, String resource, KitRan ran) {
+        var exit = switch (ran.outcome()) {
+            case "OK", "HEALTHY" -> Exit.OK;
+            case "UNKNOWN", "UNANSWERED", "DRIFTED" -> Exit.DEGRADED;
+            default -> Exit.FAILED;
+        };
+        var tone = exit == Exit.OK ? Tone.GOOD : exit == Exit.DEGRADED ? Tone.WARNING : Tone.BAD;
+        ark.print(
+                () -> KitRunText.result(action.word(), ran, tone, ark.console().page()),
+                () -> Json.document(
+                        "ark.kit-run/1",
+                        new Ran(
+                                kit,
+                                action.word(),
+                                resource,
+                                ran.outcome(),
+                                ran.reason(),
+                                ran.warning(),
+                                ran.tookMillis(),
+                                ran.log(),
+                                ran.answer())),
+                () -> List.of(ran.outcome()));
+        return exit.code();
+    }
+}

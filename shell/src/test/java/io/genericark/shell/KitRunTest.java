@@ -1,0 +1,131 @@
+package io.genericark.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.shell.session.Exit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kit run} with real kit-hosts, next to a cluster that may use the kit. */
+@Tag("ci")
+class KitRunTest {
+    @TempDir
+    private Path dir;
+
+    private FakeCluster cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new FakeCluster(dir.resolve("admin.sock"));
+        Files.createDirectories(dir.resolve("scripts"));
+        Files.writeString(dir.resolve("scripts/never-loaded.py"), "while True: pass\n");
+        var kit = Files.writeString(dir.resolve("scripts/web.sh"), """
+                #!/bin/sh
+                echo "$1 of $ARK_TAG"
+                case $1 in
+                  restore) touch up ;;
+                  remove) rm -f up ;;
+                  quickCheck) test -e up ;;
+                esac
+                """);
+        Files.setPosixFilePermissions(kit, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.writeString(dir.resolve("scripts/web.conf"), "parameters { port {} }");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    private Ran ark(String... args) {
+        return Ran.ark(dir.resolve("admin.sock"), args);
+    }
+
+    private Ran run(String action) {
+        return ark("kit", "run", dir + "/scripts/web.sh", action, "--state", dir + "/state", "--timeout", "2m");
+    }
+
+    private void createWeb() {
+        assertThat(ark("resource", "create", "web", "--kit", "web.sh", "--param", "port=80")
+                        .code())
+                .isZero();
+    }
+
+    @Test
+    void whatARestoreStartsStaysForTheNextRun() {
+        var restored = run("restore");
+        assertThat(restored.out()).startsWith("  restore of web-trial\nrestore: OK (");
+        assertThat(restored.err()).contains("no guard watches it");
+
+        assertThat(run("quick_check").code()).isZero();
+    }
+
+    @Test
+    void aResourceOfTheClusterIsNotLeftRunning() {
+        createWeb();
+
+        var restored = run("restore");
+
+        assertThat(restored.out()).startsWith("  restore of web\nrestore: OK (");
+        assertThat(restored.err()).contains("web was removed again");
+        assertThat(dir.resolve("scripts/up")).doesNotExist();
+    }
+
+    @Test
+    void whatTheClusterRunsIsNeitherStartedNorStopped() throws IOException {
+        createWeb();
+        assertThat(ark("restore", "web", "--on", "node-a").code()).isZero();
+        assertRefused(run("restore"), "the cluster runs web on node-a. Next: ark remove web");
+
+        var up = Files.createFile(dir.resolve("scripts/up"));
+        assertThat(run("remove").code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(up).exists();
+    }
+
+    @Test
+    void unknownIsNotStopped() {
+        cluster.loseQuorum();
+        assertRefused(run("restore"), "no quorum");
+
+        assertRefused(
+                Ran.ark(dir.resolve("stopped.sock"), "kit", "run", dir + "/scripts/web.sh", "restore"),
+                "the node does not say what the cluster runs");
+    }
+
+    private void assertRefused(Ran ran, String why) {
+        assertThat(ran.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(ran.err()).contains("restore was not run", why);
+        assertThat(dir.resolve("scripts/up")).doesNotExist();
+    }
+
+    @Test
+    void aCheckOfAResourceRunsInTheNode() {
+        createWeb();
+
+        var checked = ark("kit", "run", "web.sh", "quickCheck");
+
+        assertThat(checked)
+                .isEqualTo(new Ran(Exit.DEGRADED.code(), """
+                + ctx.gate() = null
+                quickCheck: UNKNOWN (7 ms)
+                  quickCheck of web threw
+                    at check (web.js:3)
+                """, "running quickCheck of web in this node's kit-host\n"));
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsMentioned() throws IOException {
+        Files.createDirectories(dir.resolve("stopped/kit-host"));
+
+        assertThat(Ran.ark(dir.resolve("stopped/admin.sock"), "kit", "docs", "no-such-kit")
+                        .err())
+                .contains("the node does not say which files it uses");
+    }
+}
