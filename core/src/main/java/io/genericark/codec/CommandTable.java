@@ -80,6 +80,7 @@ final class CommandTable {
             new Row(Command.ReportKits.class, "ReportKits", 4),
             new Row(Command.PushKit.class, "PushKit", 4),
             new Row(Command.UnpushKit.class, "UnpushKit", 4),
+            new Row(Command.SetPlugin.class, "SetPlugin", 6),
             new Row(Command.ReportPreflight.class, "ReportPreflight", 4),
             new Row(Command.OutdateData.class, "OutdateData", 5),
             new Row(Command.AcceptData.class, "AcceptData", 5),

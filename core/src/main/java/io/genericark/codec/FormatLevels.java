@@ -1,6 +1,7 @@
 package io.genericark.codec;
 
 import io.genericark.core.command.Command;
+import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlacementPolicies;
@@ -55,6 +56,7 @@ public final class FormatLevels {
             new NewProperty(5, ClusterState.class, "data", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "replication", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "lastOwners", new TreeMap<>()),
+            new NewProperty(6, ClusterKits.class, "plugins", new TreeMap<>()),
             new NewProperty(5, PlacementRules.class, "colocations", new TreeMap<>()),
             new NewProperty(5, FailoverPolicy.class, "rebootAfter", 0),
             new NewProperty(6, Reconfiguration.class, "removedStandbys", new TreeMap<>()),

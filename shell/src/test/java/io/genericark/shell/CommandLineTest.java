@@ -523,6 +523,17 @@ class CommandLineTest {
     }
 
     @Test
+    void theOptionsOfAPluginChangeReachTheNode() {
+        assertThat(ark("plugin", "upgrade", "vendor.jar", "--all-nodes", "--skip", "node-c", "--force")
+                        .out())
+                .endsWith("/vendor.jar PluginOptions[allNodes=true, skipped=[node-c], force=true]\n");
+        assertThat(ark("plugin", "rollback", "vendor").out()).isEqualTo("rollback vendor\n");
+        var ran = ark("plugin", "uninstall", "vendor", "--skip", "node-c");
+        assertThat(ran.code()).isEqualTo(Exit.USAGE.code());
+        assertThat(ran.err()).contains("--skip needs --all-nodes");
+    }
+
+    @Test
     void aChangeOfPluginsThatIsRefusedSaysWhy() {
         cluster.answerNext(new AdminReply.Failed(Failure.REFUSED, "kit vendor is used by web. Nothing was changed"));
         var ran = ark("plugin", "uninstall", "vendor");

@@ -247,6 +247,9 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Plugins plugins -> KitSamples.PLUGINS;
             case AdminRequest.ChangePlugin change ->
                 new AdminReply.PluginChanged(change.change().word() + " " + change.subject());
+            case AdminRequest.ChangePluginWith(var change, var options) ->
+                new AdminReply.PluginChanged(change.change().word() + " " + change.subject() + " " + options);
+            case AdminRequest.PluginStep _ -> throw new IllegalStateException("only nodes ask this");
             case AdminRequest.Fence(NodeId node) -> {
                 silence(node);
                 yield new AdminReply.Fenced();

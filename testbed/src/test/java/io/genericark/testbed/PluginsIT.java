@@ -1,6 +1,8 @@
 package io.genericark.testbed;
 
 import static io.genericark.testbed.TestCluster.A;
+import static io.genericark.testbed.TestCluster.B;
+import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,10 +13,13 @@ import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Switchback;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -75,6 +80,9 @@ class PluginsIT {
                         "install",
                         SleeperJar.make(directory, "sleeper", "2.0").toString()))
                 .contains("sleeper 1.0 is already installed", "ark plugin upgrade");
+        var renamed = SleeperJar.make(directory, "sleeper", "3.0", "file");
+        assertThat(node.ark("plugin", "upgrade", renamed.toString()))
+                .contains("sleeper 3.0 does not fit sleeper: parameter pid-file is not known", "Nothing was changed");
         assertThat(node.ark("plugin", "uninstall", "sleeper"))
                 .contains("kit sleeper is used by sleeper, so its plugin cannot be");
         assertThat(node.ark("plugin", "disable", "sleeper"))
@@ -86,6 +94,71 @@ class PluginsIT {
         assertThat(node.ark("kit", "list")).doesNotContain("sleeper");
         assertThat(node.ark("plugin", "enable", "sleeper")).contains("sleeper 1.0 is enabled");
         assertThat(node.ark("kit", "list")).contains("sleeper  1.0");
+    }
+
+    @Test
+    void aNodeThatIsKilledDuringAnInstallationEndsWithTheSameVersionAsTheOthers(TestCluster cluster) throws Exception {
+        var node = cluster.node(A);
+        var killed = cluster.node(C);
+        var first = SleeperJar.make(directory, "sleeper", "1.0").toString();
+        var second = SleeperJar.make(directory, "sleeper", "2.0").toString();
+        assertThat(node.ark("plugin", "install", first, "--all-nodes"))
+                .contains("sleeper 1.0 is installed on all nodes")
+                .doesNotContain("warning");
+        restoreSleeper(node);
+        awaitCheckedBy(node, "1.0");
+        var pid = Files.readString(pidFile());
+
+        var inItsTrial = upgradeHeldOn(killed, node, second);
+        killed.kill();
+        assertThat(inItsTrial.get()).contains("on node-c,", "Nothing was changed");
+        Files.delete(directory.resolve("hold"));
+        restart(cluster, killed);
+        awaitOnAll(cluster, "1.0");
+
+        node.log().mark();
+        var afterItsTrial = upgradeHeldOn(cluster.node(B), node, second);
+        TestCluster.awaitLine(node.log(), "plugin sleeper has passed its trial on node-c");
+        killed.kill();
+        killed.process().waitFor();
+        Files.delete(directory.resolve("hold"));
+        assertThat(afterItsTrial.get())
+                .contains("sleeper 2.0 replaces sleeper 1.0 on all nodes", "node-c has not followed yet");
+        assertThat(killed.home().resolve("plugins/sleeper-1.0.jar")).exists();
+        Files.move(killed.stateDir().resolve("plugin-jars"), directory.resolve("lost")); // like a new node
+        restart(cluster, killed);
+        awaitOnAll(cluster, "2.0");
+        awaitCheckedBy(node, "2.0");
+
+        assertThat(killed.ark("plugin", "rollback", "sleeper")).contains("sleeper 1.0 replaces sleeper 2.0 on all");
+        awaitOnAll(cluster, "1.0");
+        awaitCheckedBy(node, "1.0");
+        assertThat(Files.readString(pidFile())).isEqualTo(pid);
+        assertThat(ProcFiles.isAlive(Long.parseLong(pid))).isTrue();
+    }
+
+    /** Returns while one node is in the middle of its trial. */
+    private Future<String> upgradeHeldOn(TestNode held, TestNode by, String jar) throws IOException {
+        Files.deleteIfExists(directory.resolve("held"));
+        Files.writeString(directory.resolve("hold"), "/" + held.id() + "/state/plugin-trials/");
+        var answer = new FutureTask<>(() -> by.ark("plugin", "upgrade", jar, "--all-nodes"));
+        Thread.ofVirtual().start(answer);
+        eventually().until(() -> Files.exists(directory.resolve("held")));
+        return answer;
+    }
+
+    private static void restart(TestCluster cluster, TestNode killed) throws IOException {
+        eventually().until(killed::isGone);
+        killed.start();
+        cluster.awaitAllJoined();
+    }
+
+    private static void awaitOnAll(TestCluster cluster, String version) {
+        for (var node : cluster.nodes()) {
+            TestCluster.awaitAnswer(node, "kit list", "sleeper  " + version);
+            assertThat(node.home().resolve("plugins").toFile().list()).containsExactly("sleeper-" + version + ".jar");
+            eventually().until(() -> !node.renderedStatus().contains("plugin sleeper"));
+        }
     }
 
     private String install(TestNode node, String kit, String version) throws Exception {
@@ -136,7 +209,10 @@ class PluginsIT {
             takeOut(node);
         }
         for (var plugin : node.ark("plugin", "list", "-o", "name").lines().toList()) {
-            node.ark("plugin", "uninstall", plugin);
+            if (node.ark("plugin", "uninstall", plugin).contains("--all-nodes")) {
+                assertThat(node.ark("plugin", "uninstall", plugin, "--all-nodes"))
+                        .contains("is uninstalled on all nodes");
+            }
         }
     }
 }

@@ -22,6 +22,18 @@ final class SleeperJar {
             import java.util.*;
             @org.pf4j.Extension
             public class CLASS implements RecoveryKit {
+                static {
+                    var hold = Path.of("DIRECTORY", "hold");
+                    var from = CLASS.class.getProtectionDomain().getCodeSource().getLocation().toString();
+                    try {
+                        while (from.contains(Files.readString(hold))) {
+                            Files.writeString(hold.resolveSibling("held"), from);
+                            Thread.sleep(50);
+                        }
+                    } catch (IOException | InterruptedException released) {
+                        // it is loaded
+                    }
+                }
                 public KitDescriptor descriptor() {
                     return new KitDescriptor("KIT", "VERSION", "keeps a program running",
                         List.of(ParameterSpec.required("pid-file", ParameterType.TEXT, "where its pid is")), ActionTimeouts.DEFAULT);
@@ -67,13 +79,22 @@ final class SleeperJar {
 
     private SleeperJar() {}
 
-    /** Makes it. */
+    /** Makes it. While the file {@code hold} of the directory has a part of its path, it does not finish loading, and writes {@code held}. */
     static Path make(Path directory, String kit, String version) throws IOException {
+        return make(directory, kit, version, "pid-file");
+    }
+
+    /** The same with another name for its parameter. */
+    static Path make(Path directory, String kit, String version, String parameter) throws IOException {
         var className = "Sleeper";
         var classes = Files.createDirectories(directory.resolve(kit + "-" + version));
         var file = Files.writeString(
                 classes.resolve(className + ".java"),
-                SOURCE.replace("CLASS", className).replace("KIT", kit).replace("VERSION", version));
+                SOURCE.replace("CLASS", className)
+                        .replace("KIT", kit)
+                        .replace("VERSION", version)
+                        .replace("pid-file", parameter)
+                        .replace("DIRECTORY", directory.toString()));
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(
                                 null,

@@ -3,12 +3,17 @@ package io.genericark.testbed;
 import static io.genericark.testbed.TestCluster.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.demo.cluster.Installation;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,52 +25,114 @@ class VendorKitIT {
     private Path directory;
 
     @Test
-    void aNewProjectInJavaIsBuiltAndItsJarBelongsToTheNodeThatInstallsIt() throws Exception {
-        var dist = TestNode.distribution().orElseThrow();
+    void theManualLeadsFromANewProjectToASignedJarThatBelongsToTheNode() throws Exception {
+        var blocks = codeBlocks();
+        var setting = blocks.stream()
+                .filter(block -> block.startsWith("ark."))
+                .findFirst()
+                .orElseThrow();
+        var repository = repositoryWithoutOurs();
         try (var cluster = new TestCluster(directory.resolve("cluster"), List.of(A), "")) {
             var node = cluster.node(A);
-            node.configureToo("ark.plugins-dir = null");
+            writePrograms(node, repository);
+
+            assertThat(run(directory, blocks.subList(0, blocks.indexOf(setting))))
+                    .doesNotContain("Maven will not find plugin-api");
+            node.configureToo("ark.plugins-dir = null\n" + setting);
             cluster.heal();
+            var project = directory.resolve("disk-mount");
+            var jar = project.resolve("target/disk-mount-0.1.0.jar");
+            assertThat(node.ark("plugin", "install", withAddedEntry(jar).toString()))
+                    .contains("it is only partly signed: CN=Example Vendor has not signed added.txt");
+            assertThat(node.ark(
+                            "plugin",
+                            "install",
+                            SleeperJar.make(directory, "sleeper", "1.0").toString(),
+                            "--all-nodes"))
+                    .contains("on node-a, sleeper-1.0.jar cannot be used: it is not signed");
 
-            var jar = build(create(node, dist));
-
-            assertThat(node.ark("plugin", "install", jar.toString()))
-                    .contains("disk-mount 0.1.0 is installed, with kit disk-mount 0.1.0");
+            assertThat(run(project, blocks.subList(blocks.indexOf(setting) + 1, blocks.size())))
+                    .contains(
+                            "disk-mount 0.1.0 is installed on all nodes, with kit disk-mount 0.1.0",
+                            "disk-mount 0.2.0 replaces disk-mount 0.1.0 on all nodes, with kit disk-mount 0.2.0",
+                            "disk-mount 0.1.0 replaces disk-mount 0.2.0 on all nodes");
+            assertThat(directory.resolve("disk-mount-data")).hasContent(A.value());
             assertThat(node.stateDir().resolve("plugins/disk-mount-0.1.0.jar")).hasSameBinaryContentAs(jar);
             assertThat(node.ark("kit", "list")).contains("disk-mount", "ip-address");
             assertThat(node.ark("plugin", "uninstall", "ip-address")).contains("came with the program");
             assertThat(node.ark("plugin", "disable", "ip-address")).contains("is disabled");
             assertThat(node.ark("kit", "list")).contains("disk-mount").doesNotContain("ip-address");
-            assertThat(node.ark("plugin", "uninstall", "disk-mount")).contains("is uninstalled");
+            run(project, List.of("ark remove data\nark resource delete data\n"));
+            assertThat(node.ark("plugin", "uninstall", "disk-mount", "--all-nodes"))
+                    .contains("is uninstalled");
             assertThat(node.ark("kit", "list")).doesNotContain("disk-mount");
-        }
-    }
-
-    private Path create(TestNode node, Path dist) {
-        System.setProperty("ark.dist", dist.toString());
-        try {
-            assertThat(node.ark("kit", "new", "disk-mount", "--lang", "java", "--dir", directory.toString()))
-                    .doesNotContain("warning");
         } finally {
-            System.clearProperty("ark.dist");
+            unlink(repository);
         }
-        return directory.resolve("disk-mount");
     }
 
-    /** With the Java that starts Maven by default, which may be older than the project needs. */
-    private Path build(Path project) throws IOException, InterruptedException {
-        var output = directory.resolve("maven.log");
-        var repository = repositoryWithoutOurs();
-        var maven = new ProcessBuilder("mvn", "-B", "-Dmaven.repo.local=" + repository, "package")
-                .directory(project.toFile())
+    /** With this test's directory in place of those of the machine. */
+    private List<String> codeBlocks() throws IOException {
+        var page = Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "docs/kits/vendor.md");
+        return Pattern.compile("(?s)```\n(.*?)```")
+                .matcher(Files.readString(page))
+                .results()
+                .map(block -> String.valueOf(block.group(1))
+                        .replace("/tmp/", directory + "/")
+                        .replace("/etc/ark/", directory + "/"))
+                .toList();
+    }
+
+    /** Maven runs on the Java that starts it by default, which may be older than the project needs. */
+    private void writePrograms(TestNode node, Path repository) throws IOException {
+        var dist = TestNode.distribution().orElseThrow();
+        var java = Objects.requireNonNull(System.getProperty("java.home"));
+        writeProgram(
+                "ark",
+                "ARK_SOCKET='%s' exec '%s/bin/java' %s -Dark.dist='%s' -cp '%s/lib/*' io.genericark.shell.ArkMain"
+                        .formatted(
+                                node.home().resolve("run/admin.sock"),
+                                java,
+                                String.join(" ", Installation.FLAGS),
+                                dist,
+                                dist));
+        writeProgram(
+                "mvn",
+                "unset JAVA_HOME; PATH=${PATH#*:} JAVA25_HOME='%s' exec env mvn -B -Dmaven.repo.local='%s'"
+                        .formatted(java, repository));
+        for (var tool : List.of("keytool", "jarsigner")) {
+            writeProgram(tool, "exec '%s/bin/%s'".formatted(java, tool));
+        }
+    }
+
+    private void writeProgram(String name, String command) throws IOException {
+        var file = Files.createDirectories(directory.resolve("bin")).resolve(name);
+        Files.writeString(file, "#!/bin/bash\n" + command + " \"$@\"\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Every command must succeed. Returns what they have printed. */
+    private String run(Path in, List<String> blocks) throws IOException, InterruptedException {
+        var output = directory.resolve("commands.log");
+        var shell = new ProcessBuilder("bash", "-exc", String.join("", blocks))
+                .directory(in.toFile())
+                .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        maven.environment().remove("JAVA_HOME");
-        maven.environment().put("JAVA25_HOME", Objects.requireNonNull(System.getProperty("java.home")));
-        var exit = maven.start().waitFor();
-        unlink(repository);
-        assertThat(exit).as(Files.readString(output, StandardCharsets.UTF_8)).isZero();
-        return project.resolve("target/disk-mount-0.1.0.jar");
+        shell.environment().merge("PATH", directory.resolve("bin").toString(), (usual, own) -> own + ":" + usual);
+        shell.environment().put("SIGNING_PASSWORD", "for-this-test");
+        var exit = shell.start().waitFor();
+        var printed = Files.readString(output, StandardCharsets.UTF_8);
+        assertThat(exit).as(printed).isZero();
+        return printed;
+    }
+
+    private Path withAddedEntry(Path jar) throws IOException {
+        var copy = Files.copy(jar, directory.resolve("added.jar"));
+        try (var zip = FileSystems.newFileSystem(copy)) {
+            Files.writeString(zip.getPath("added.txt"), "added");
+        }
+        return copy;
     }
 
     /** Links to what the user's local repository has of others. */

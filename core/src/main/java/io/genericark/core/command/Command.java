@@ -6,6 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.PluginJar;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.FailoverAnswer;
@@ -342,6 +343,14 @@ public sealed interface Command {
 
     /** Stops distributing a pushed kit; existing copies are kept. */
     record UnpushKit(String name) implements OperatorCommand {}
+
+    /**
+     * All nodes must have this version of a plugin, also those that join later. The running ones have tried it, and have it on their disks.
+     *
+     * @param seen the number of the change that this one follows; 0 for the first
+     * @param jar {@link PluginJar#NONE} to uninstall it
+     */
+    record SetPlugin(String id, long seen, PluginJar jar, PluginJar previous) implements OperatorCommand {}
 
     /** All problems that a restore of the resource on this node would have, as this incarnation has found; an empty list means none. */
     record ReportPreflight(NodeId node, long incarnation, Tag tag, List<Diagnostic> problems) implements Command {

@@ -33,6 +33,10 @@ public final class CommandValidation {
         if (command instanceof Command.CompareAndSet conditional) {
             return problem(conditional.change());
         }
+        if (command instanceof Command.SetPlugin) {
+            return Optional.of(
+                    Message.of("a plugin is tried on all nodes first. Next: ark plugin install FILE --all-nodes"));
+        }
         if (command instanceof Command.CreateResource(Resource resource)) {
             return problem(resource);
         }

@@ -16,18 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param served for each resource that is wanted, the kit it is or was last in service with
  * @param pushed the kits that nodes must write to their disks, by name
  * @param pushes the number of pushes so far
+ * @param plugins the jars that all nodes must have, by plugin id
  */
 public record ClusterKits(
         SortedMap<NodeId, IncarnationKitReport> onNodes,
         SortedMap<Tag, KitInService> served,
         SortedMap<String, PushedKit> pushed,
-        long pushes) {
-    public static final ClusterKits NONE = new ClusterKits(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), 0);
+        long pushes,
+        SortedMap<String, ClusterPlugin> plugins) {
+    public static final ClusterKits NONE =
+            new ClusterKits(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), 0, new TreeMap<>());
 
     public ClusterKits {
         onNodes = Collections.unmodifiableSortedMap(new TreeMap<>(onNodes));
         served = PersistentMap.copyOf(served);
         pushed = Collections.unmodifiableSortedMap(new TreeMap<>(pushed));
+        plugins = Collections.unmodifiableSortedMap(new TreeMap<>(plugins));
     }
 
     /** What this incarnation of the node reported, or null when it has not reported yet. */
@@ -37,24 +41,32 @@ public record ClusterKits(
     }
 
     public ClusterKits with(NodeId node, IncarnationKitReport report) {
-        return new ClusterKits(SortedMaps.with(onNodes, node, report), served, pushed, pushes);
+        return new ClusterKits(SortedMaps.with(onNodes, node, report), served, pushed, pushes, plugins);
     }
 
     public ClusterKits without(NodeId node) {
-        return new ClusterKits(SortedMaps.without(onNodes, node), served, pushed, pushes);
+        return new ClusterKits(SortedMaps.without(onNodes, node), served, pushed, pushes, plugins);
     }
 
     public ClusterKits withServed(SortedMap<Tag, KitInService> next) {
-        return new ClusterKits(onNodes, next, pushed, pushes);
+        return new ClusterKits(onNodes, next, pushed, pushes, plugins);
     }
 
     public ClusterKits withPushed(SortedMap<String, PushedKit> next, long count) {
-        return new ClusterKits(onNodes, served, next, count);
+        return new ClusterKits(onNodes, served, next, count, plugins);
+    }
+
+    public ClusterPlugin plugin(String id) {
+        return plugins.getOrDefault(id, ClusterPlugin.NONE);
+    }
+
+    public ClusterKits withPlugins(SortedMap<String, ClusterPlugin> next) {
+        return new ClusterKits(onNodes, served, pushed, pushes, next);
     }
 
     public ClusterKits withoutContents() {
         var next = new TreeMap<>(pushed);
         next.replaceAll((name, kit) -> kit.withoutContents());
-        return new ClusterKits(onNodes, served, next, pushes);
+        return new ClusterKits(onNodes, served, next, pushes, plugins);
     }
 }

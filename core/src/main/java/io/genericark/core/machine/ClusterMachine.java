@@ -173,6 +173,7 @@ public final class ClusterMachine {
             case Command.ReportKits c -> KitCommands.report(tx, c);
             case Command.PushKit c -> PushCommands.push(tx, c);
             case Command.UnpushKit c -> PushCommands.unpush(tx, c);
+            case Command.SetPlugin c -> PluginCommands.set(tx, c);
             case Command.ReportPreflight c -> PreflightCommands.report(tx, c);
             case Command.OutdateData c -> DataCommands.outdate(tx, c);
             case Command.AcceptData c -> DataCommands.accept(tx, c);

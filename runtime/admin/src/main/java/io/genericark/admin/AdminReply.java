@@ -9,6 +9,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.HistoryGap;
 import io.genericark.core.history.Operation;
+import io.genericark.core.kit.PluginJar;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.state.ClusterState;
 import io.genericark.logging.LogLine;
@@ -192,6 +193,35 @@ public sealed interface AdminReply {
     /** @param text what was done */
     record PluginChanged(String text) implements AdminReply {}
 
+    /** @param content in Base64; empty at the end of the file */
+    record JarPart(String content) implements AdminReply {}
+
+    /**
+     * How far a node is with a step of a plugin change.
+     *
+     * @param text what it waits for, why it has failed, or the kits that a trial has found
+     * @param affected after a trial: the kits that the plugin has there, before or after the change
+     * @param installed after a trial: the jar that the change would replace there
+     */
+    record PluginProgress(Stage stage, String text, List<String> warnings, List<String> affected, PluginJar installed)
+            implements AdminReply {
+        public PluginProgress {
+            warnings = List.copyOf(warnings);
+            affected = List.copyOf(affected);
+        }
+
+        public static PluginProgress of(Stage stage, String text) {
+            return new PluginProgress(stage, text, List.of(), List.of(), PluginJar.NONE);
+        }
+
+        /** Whether the step has ended, and how. */
+        public enum Stage {
+            WORKING,
+            DONE,
+            FAILED
+        }
+    }
+
     /** @param text what was started */
     record ClusterFormed(String text) implements AdminReply {}
 
@@ -273,15 +303,37 @@ public sealed interface AdminReply {
     /**
      * One jar or zip of the plugins directory.
      *
-     * @param state ENABLED or DISABLED
+     * @param state ENABLED, DISABLED, REPLACED, or MISSING if all nodes should have it
      * @param requires the versions of plugin-api that it needs; empty if not declared
      * @param kits the kits that the kit-host has loaded from it
      * @param problem why it cannot be used; empty when it can
+     * @param allNodes whether it was installed on all nodes
+     * @param previous the version that a rollback returns to; empty when none is kept
      */
     record Plugin(
-            String id, String version, String file, String state, String requires, List<String> kits, String problem) {
+            String id,
+            String version,
+            String file,
+            String state,
+            String requires,
+            List<String> kits,
+            String problem,
+            boolean allNodes,
+            String previous) {
         public Plugin {
             kits = List.copyOf(kits);
+        }
+
+        /** Of one node, and without a previous version. */
+        public Plugin(
+                String id,
+                String version,
+                String file,
+                String state,
+                String requires,
+                List<String> kits,
+                String problem) {
+            this(id, version, file, state, requires, kits, problem, false, "");
         }
     }
 

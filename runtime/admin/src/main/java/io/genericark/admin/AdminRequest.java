@@ -4,7 +4,9 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.history.OperationId;
+import io.genericark.core.kit.PluginJar;
 import io.genericark.core.kit.PushedFile;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -196,13 +198,50 @@ public sealed interface AdminRequest {
      */
     record ChangePlugin(PluginChange change, String subject) implements AdminRequest {}
 
+    /** The same with options, which earlier versions do not know. */
+    record ChangePluginWith(ChangePlugin change, PluginOptions options) implements AdminRequest {}
+
+    /**
+     * How to change a plugin.
+     *
+     * @param skipped nodes that do not run, and follow when they start
+     * @param force accept a jar that does not fit the parameters of resources that are out of service
+     */
+    record PluginOptions(boolean allNodes, SortedSet<NodeId> skipped, boolean force) {
+        public static final PluginOptions NONE = new PluginOptions(false, Collections.emptySortedSet(), false);
+    }
+
+    /** What nodes ask each other while a plugin is changed on all of them. Answered at once, and not accepted from clients. */
+    sealed interface PluginStep extends ToNode {}
+
+    /** A part of a jar that the node has. */
+    record ReadJar(NodeId node, PluginJar jar, long offset) implements PluginStep {}
+
+    /** Begin to try a change, or say how far the trial is. Changes nothing that the node uses. */
+    record TryPlugin(NodeId node, PluginProposal proposal) implements PluginStep {}
+
+    /**
+     * A change of a plugin that is not committed yet.
+     *
+     * @param attempt differs for each command of an operator
+     * @param from the node that has the jar
+     * @param index the state to try it against
+     * @param jar {@link PluginJar#NONE} to uninstall it
+     */
+    record PluginProposal(
+            String attempt, NodeId from, long index, PluginChange change, String id, PluginJar jar, boolean force) {}
+
+    /** Whether the node uses the plugin as the change with this number has set it. */
+    record PluginInUse(NodeId node, String id, long number) implements PluginStep {}
+
     /** What to do with a plugin. */
     enum PluginChange {
         INSTALL,
         UPGRADE,
         ENABLE,
         DISABLE,
-        UNINSTALL;
+        UNINSTALL,
+        ROLLBACK;
 
         /** As people say it. */
         public String word() {

@@ -19,6 +19,11 @@ final class EarlierReplies {
         if (reply.has("configuration")) {
             addText(reply, "file");
         }
+        reply.path("plugins").forEach(plugin -> {
+            if (plugin instanceof ObjectNode object && !object.has("allNodes")) {
+                object.put("allNodes", false).put("previous", "");
+            }
+        });
         reply.path("kits")
                 .forEach(kit -> kit.path("parameters").forEach(parameter -> {
                     if (parameter instanceof ObjectNode object && !object.has("choices")) {

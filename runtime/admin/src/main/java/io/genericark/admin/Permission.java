@@ -55,6 +55,8 @@ enum Permission {
                     case AdminRequest.Inspect r -> false;
                     case AdminRequest.Examine r -> false;
                     case AdminRequest.ChangePlugin r -> false;
+                    case AdminRequest.ChangePluginWith r -> false;
+                    case AdminRequest.PluginStep r -> false;
                     case AdminRequest.Fence r -> false;
                     case AdminRequest.FormCluster r -> false;
                     case AdminRequest.PlanRecovery r -> false;

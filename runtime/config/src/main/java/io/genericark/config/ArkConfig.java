@@ -65,7 +65,11 @@ public record ArkConfig(
     }
 
     /** Where kits find what is not in their own files. */
-    public record Kits(Path secretsDir, Python python, Path ocfRoot, String systemctl) {}
+    public record Kits(Path secretsDir, Python python, Path ocfRoot, String systemctl, List<Path> trustedCertificates) {
+        public Kits {
+            trustedCertificates = List.copyOf(trustedCertificates);
+        }
+    }
 
     public record KitHost(long maxHeapMebibytes, List<String> jvmArgs) {
         public KitHost {

@@ -12,6 +12,7 @@ import io.genericark.config.ArkConfig.Python;
 import io.genericark.config.ArkConfig.QuorumLossAction;
 import io.genericark.config.NodesReader.Entry;
 import io.genericark.core.NodeId;
+import io.genericark.text.CertificateFile;
 import io.genericark.text.HoconFile;
 import io.genericark.text.UnknownEncodingException;
 import java.io.IOException;
@@ -110,7 +111,8 @@ public final class ConfigFile {
                         values.file("ark.kits.secrets-dir"),
                         values.choice("ark.kits.python", Python.values()),
                         values.file("ark.kits.ocf-root"),
-                        values.text("ark.kits.systemctl")),
+                        values.text("ark.kits.systemctl"),
+                        certificates(values, "ark.kits.trusted-certificates")),
                 interval(values, "ark.preflight.interval"),
                 interval(values, "ark.standby.interval"),
                 timeOfDay(values, "ark.rehearsal.at"),
@@ -124,6 +126,23 @@ public final class ConfigFile {
                 LogReader.read(values),
                 values.file("ark.alerts-file"),
                 MetricsReader.read(values));
+    }
+
+    private static List<Path> certificates(Values values, String path) {
+        List<Path> files = values.texts(path).stream().map(values::besideFile).toList();
+        for (Path file : files) {
+            try {
+                CertificateFile.read(file);
+            } catch (IOException e) {
+                values.findings()
+                        .error(
+                                values.where(path),
+                                String.valueOf(e.getMessage()),
+                                "no signed jar could be checked",
+                                "name the signer's certificate, as keytool -exportcert -rfc writes it");
+            }
+        }
+        return files;
     }
 
     private static Duration interval(Values values, String path) {

@@ -301,6 +301,19 @@ class ConfigFileTest {
                         file + ":10: error: this is not UTF-8, but probably Shift_JIS", "iconv -f CP932 -t UTF-8");
     }
 
+    @Test
+    void aTrustedCertificateMustBeOne() throws Exception {
+        assertThat(load(GOOD).config().kits().trustedCertificates()).isEmpty();
+        String trusting = GOOD + "ark.kits.trusted-certificates = [vendor.pem]\n";
+        assertThat(refused(trusting).getFirst().diagnostic().what())
+                .isEqualTo(directory.resolve("vendor.pem") + " does not exist, or cannot be read");
+
+        for (String content : List.of("", "a password")) {
+            Files.writeString(directory.resolve("vendor.pem"), content);
+            assertThat(refused(trusting).getFirst().diagnostic().what()).contains("vendor.pem", "certificate");
+        }
+    }
+
     private ConfigFile.Loaded load(String text) throws Exception {
         Files.writeString(file, text);
         return ConfigFile.load(file);

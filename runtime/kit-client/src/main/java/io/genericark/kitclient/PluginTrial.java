@@ -3,6 +3,7 @@ package io.genericark.kitclient;
 import io.genericark.kitclient.plugins.PluginFiles;
 import io.genericark.kitclient.plugins.PluginFiles.PluginFile;
 import io.genericark.kitclient.plugins.PluginFiles.State;
+import io.genericark.kitclient.plugins.SignaturePolicy;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -37,18 +39,42 @@ public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCl
         }
     }
 
+    /** Whether the certificate of a signed file must be valid today. */
+    public enum Origin {
+        /** An operator has just given it. */
+        NEW,
+        /** It has been installed before, on this node or on others. */
+        KNOWN
+    }
+
+    /** The same for a node whose jars need no signature. */
+    public static PluginTrial of(PluginFile given, List<PluginFile> installed, Path directory)
+            throws Unusable, IOException, InterruptedException {
+        return of(given, Origin.NEW, installed, Optional.empty(), directory);
+    }
+
     /**
-     * Loads a file, with the installed ones if it depends on others. Blocks for the time that a kit-host takes to start.
+     * Loads a file, with the installed ones if it depends on others or others on it. Blocks for the time that a kit-host takes to start.
      *
      * @param given the file; only read
      * @param installed all files of the node
      * @param directory an empty directory for the copy and for the kit-host; deleted afterwards
-     * @throws Unusable when it has no usable kit
+     * @throws Unusable when it has no usable kit, or a plugin that depends on it could not be loaded with it
      */
-    public static PluginTrial of(PluginFile given, List<PluginFile> installed, Path directory)
+    public static PluginTrial of(
+            PluginFile given,
+            Origin origin,
+            List<PluginFile> installed,
+            Optional<SignaturePolicy> signatures,
+            Path directory)
             throws Unusable, IOException, InterruptedException {
-        Path plugins = Files.createDirectories(directory.resolve("plugins"));
-        for (PluginFile other : given.needs().isEmpty() ? List.<PluginFile>of() : installed) {
+        Path plugins = Files.createDirectories(directory.resolve("plugins"))
+                .toAbsolutePath()
+                .normalize();
+        List<PluginFile> dependents = installed.stream()
+                .filter(other -> other.state() == State.ENABLED && other.needs().contains(given.id()))
+                .toList();
+        for (PluginFile other : given.needs().isEmpty() && dependents.isEmpty() ? List.<PluginFile>of() : installed) {
             if (other.state() == State.ENABLED && !other.id().equals(given.id())) {
                 Files.createSymbolicLink(plugins.resolve(other.fileName()), other.path());
             }
@@ -56,11 +82,18 @@ public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCl
         Path copy = Files.copy(given.path(), plugins.resolve(given.fileName()), StandardCopyOption.REPLACE_EXISTING);
         TrialHost.Place place =
                 TrialHost.Place.of(directory.resolve("none"), plugins, directory.resolve("none"), directory);
-        try (TrialHost host = TrialHost.start(place)) {
-            return new PluginTrial(PluginFiles.read(copy), usable(given, host.ready()));
+        Optional<SignaturePolicy> forTrial = signatures.map(policy -> new SignaturePolicy(
+                policy.certificates(),
+                policy.shipped(),
+                directory.resolve("checked"),
+                origin == Origin.NEW ? List.of(copy) : List.of()));
+        try (TrialHost host = TrialHost.start(place, forTrial)) {
+            List<KitInfo> kits = usable(given, host.ready());
+            requireSatisfied(dependents, given, host.ready());
+            return new PluginTrial(PluginFiles.read(copy), kits);
         } catch (TrialHost.Lost e) {
             remove(directory);
-            throw new Unusable(given.path() + " crashes the process that loads it: " + e.getMessage());
+            throw new Unusable(given.fileName() + " crashes the process that loads it: " + e.getMessage());
         } catch (Unusable | IOException e) {
             remove(directory);
             throw e;
@@ -74,14 +107,27 @@ public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCl
                 .map(RefusedFile::reason)
                 .toList();
         if (!refused.isEmpty()) {
-            throw new Unusable(given.path() + " cannot be used: " + String.join("; ", refused));
+            throw new Unusable(given.fileName() + " cannot be used: " + String.join("; ", refused));
         }
         List<KitInfo> kits =
                 ready.kits().stream().filter(kit -> kit.source().endsWith(own)).toList();
         if (kits.isEmpty()) {
-            throw new Unusable(given.path() + " is not a jar or zip with kits; its name must end in .jar or .zip");
+            throw new Unusable(given.fileName() + " is not a jar or zip with kits; its name must end in .jar or .zip");
         }
         return kits;
+    }
+
+    private static void requireSatisfied(List<PluginFile> dependents, PluginFile given, FromHost.Ready ready)
+            throws Unusable {
+        for (PluginFile dependent : dependents) {
+            for (RefusedFile refused : ready.refused()) {
+                if (refused.file().endsWith("/" + dependent.fileName())
+                        && refused.reason().startsWith("it needs the plugin " + given.id() + " ")) {
+                    throw new Unusable("with " + given.words() + ", " + dependent.words() + " cannot be used: "
+                            + refused.reason());
+                }
+            }
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.genericark.kitclient;
 
 import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.plugins.SignaturePolicy;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.AdapterSettings;
 import io.genericark.kitclient.protocol.FromHost;
@@ -126,7 +127,7 @@ public final class TrialHost implements AutoCloseable {
         }
     }
 
-    private TrialHost(Place place) throws IOException {
+    private TrialHost(Place place, PluginDirectories plugins) throws IOException {
         this.place = place;
         this.client = KitHostClient.start(
                 KitHostLaunch.ofThisJvm(
@@ -134,7 +135,7 @@ public final class TrialHost implements AutoCloseable {
                                 place.node(),
                                 List.of(),
                                 new ScriptDirectories(place.scripts(), Optional.empty(), place.wanted()),
-                                PluginDirectories.only(place.plugins()),
+                                plugins,
                                 place.work(),
                                 place.releaseDir(),
                                 place.secrets(),
@@ -153,7 +154,12 @@ public final class TrialHost implements AutoCloseable {
      * @throws IOException when the process cannot be started
      */
     public static TrialHost start(Place place) throws IOException {
-        TrialHost host = new TrialHost(place);
+        return start(place, Optional.empty());
+    }
+
+    /** Starts one that checks the signatures of jars, if there is a policy. */
+    public static TrialHost start(Place place, Optional<SignaturePolicy> signatures) throws IOException {
+        TrialHost host = new TrialHost(place, new PluginDirectories(place.plugins(), Optional.empty(), signatures));
         host.lease(Duration.ofDays(1));
         return host;
     }

@@ -73,7 +73,11 @@ public final class KitHostMain {
                 settings.python(),
                 settings.work(),
                 adapters,
-                new KeptScripts(settings.adapters().state().resolve("in-service"), children, settings.python()));
+                new KeptScripts(
+                        settings.adapters().state().resolve("in-service"),
+                        children,
+                        settings.python(),
+                        settings.plugins()));
         Host host = new Host(settings, args[1], catalogue, message -> say(toNode, message), exit -> {
             children.killAll();
             halt(exit);

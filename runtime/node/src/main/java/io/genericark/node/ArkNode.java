@@ -88,7 +88,7 @@ public final class ArkNode implements AutoCloseable {
         var meter = new DelayMeter();
         var history = openHistory();
         var execution = ExecutionWiring.open(node, meter);
-        var kits = KitsWiring.open(node, execution);
+        var kits = KitsWiring.open(node, execution, incarnations::newest);
         var delays = openDelays(meter);
         var membership = new MembershipWiring(node, incarnations, versions, history, this::end);
         var network = NetworkWiring.open(node, membership, execution.executor(), versions, meter);

@@ -10,15 +10,18 @@ import io.genericark.heartbeat.CommunicationPath;
 import io.genericark.keys.ClusterKeys;
 import io.genericark.keys.KeyFile;
 import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.plugins.SignaturePolicy;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.node.common.NodeSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -53,7 +56,7 @@ public final class ConfiguredNode {
                         config.node().adminGroup(),
                         config.node().readGroup()),
                 config.scriptsDir(),
-                new PluginDirectories(config.pluginsDir(), config.programPlugins()),
+                new PluginDirectories(config.pluginsDir(), config.programPlugins(), signatures(config)),
                 config.kits().secretsDir(),
                 config.kits().ocfRoot(),
                 config.kits().systemctl(),
@@ -100,6 +103,16 @@ public final class ConfiguredNode {
             all.add(new CommunicationPath(own.get(i), peers));
         }
         return all;
+    }
+
+    /** The program's jars are recognised also where {@code ark.plugins-dir} has copies of them. */
+    private static Optional<SignaturePolicy> signatures(ArkConfig config) {
+        var certificates = config.kits().trustedCertificates();
+        var shipped = Optional.ofNullable(System.getProperty("ark.dist")).map(dist -> Path.of(dist, "plugins"));
+        return certificates.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SignaturePolicy(
+                        certificates, shipped, config.node().stateDir().resolve("checked-jars"), List.of()));
     }
 
     private static LossAction lossAction(ArkConfig.QuorumLossAction action) {

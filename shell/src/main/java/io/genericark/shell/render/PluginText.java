@@ -20,10 +20,13 @@ public final class PluginText {
                 .forEach(p -> table.row(
                         cell(p.id()),
                         cell(p.version()),
-                        cell(state(p), isRefused(p) ? Tone.BAD : Tone.PLAIN),
+                        cell(state(p), isRefused(p) || p.state().equals("MISSING") ? Tone.BAD : Tone.PLAIN),
                         cell(String.join(" ", p.kits())),
                         cell(p.file())));
         var text = new StringBuilder(table.text(page));
+        plugins.plugins().stream()
+                .filter(p -> p.allNodes() || !p.previous().isEmpty())
+                .forEach(p -> text.append(page.painted(Tone.PLAIN, scope(p), 2)));
         plugins.plugins().stream()
                 .filter(p -> !p.problem().isEmpty())
                 .forEach(p -> text.append(page.paint().apply(isRefused(p) ? Tone.BAD : Tone.WARNING, "!"))
@@ -31,6 +34,13 @@ public final class PluginText {
                         .append(page.painted(
                                 Tone.PLAIN, p.file() + (isRefused(p) ? " cannot be used: " : ": ") + p.problem(), 2)));
         return text.toString();
+    }
+
+    private static String scope(Plugin plugin) {
+        return plugin.id() + " " + plugin.version() + (plugin.allNodes() ? " is for all nodes" : " is for this node")
+                + (plugin.previous().isEmpty()
+                        ? ""
+                        : "; ark plugin rollback " + plugin.id() + " returns to " + plugin.previous());
     }
 
     private static String state(Plugin plugin) {

@@ -189,8 +189,13 @@ public final class NodeAccess {
     }
 
     /** Returns when the change is in effect. */
-    public AdminReply.PluginChanged changePlugin(AdminRequest.ChangePlugin change) {
-        return ask(change, AdminReply.PluginChanged.class);
+    public AdminReply.PluginChanged changePlugin(AdminRequest.ChangePlugin change, AdminRequest.PluginOptions options) {
+        // without options, a node that still runs an earlier version understands it
+        return ask(
+                options.equals(AdminRequest.PluginOptions.NONE)
+                        ? change
+                        : new AdminRequest.ChangePluginWith(change, options),
+                AdminReply.PluginChanged.class);
     }
 
     /** Returns when the machine is confirmed off. */

@@ -9,13 +9,19 @@ import java.util.Optional;
  * @param installed the jars that users have installed, for this node alone; need not exist
  * @param program the jars that came with the program, which other nodes may share and the next version replaces; empty when all jars are in
  *     {@code installed}
+ * @param signatures empty when jars need no signature
  */
-public record PluginDirectories(Path installed, Optional<Path> program) {
+public record PluginDirectories(Path installed, Optional<Path> program, Optional<SignaturePolicy> signatures) {
 
     /** With absolute paths. */
     public PluginDirectories {
         installed = installed.toAbsolutePath().normalize();
         program = program.map(directory -> directory.toAbsolutePath().normalize());
+    }
+
+    /** For jars that need no signature. */
+    public PluginDirectories(Path installed, Optional<Path> program) {
+        this(installed, program, Optional.empty());
     }
 
     /** One directory with all jars. */

@@ -3,6 +3,7 @@ package io.genericark.kitclient.plugins;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -76,6 +77,11 @@ public final class PluginFiles {
             return version.isEmpty() ? id : id + " " + version;
         }
 
+        /** Whether it says so; only its place or its content proves that. */
+        public boolean isOfTheProject() {
+            return provider.equals(PROVIDER);
+        }
+
         private boolean isCalled(String name) {
             return name.equals(id) || name.equals(fileName()) || name.equals(String.valueOf(path.getFileName()));
         }
@@ -114,7 +120,7 @@ public final class PluginFiles {
 
     /** Whether an upgrade of the program brings the file again. Others were copied to its directory by users. */
     public boolean cameWithProgram(PluginFile file) {
-        return isInProgram(file) && file.provider.equals(PROVIDER);
+        return isInProgram(file) && file.isOfTheProject();
     }
 
     /** The file that is used again once this one is uninstalled. */
@@ -142,6 +148,19 @@ public final class PluginFiles {
     /** Finds a file by its id or by its file name. */
     public Optional<PluginFile> find(String name) throws IOException {
         return list().stream().filter(file -> file.isCalled(name)).findFirst();
+    }
+
+    /** The enabled plugins that a file cannot do without, directly or not. */
+    public List<PluginFile> neededBy(PluginFile file) throws IOException {
+        List<PluginFile> left = new ArrayList<>(list());
+        left.removeIf(other -> other.state != State.ENABLED || other.id.equals(file.id));
+        List<PluginFile> found = new ArrayList<>(List.of(file));
+        for (int next = 0; next < found.size(); next++) {
+            List<String> needs = found.get(next).needs;
+            left.stream().filter(other -> needs.contains(other.id)).forEach(found::add);
+            left.removeAll(found);
+        }
+        return found.subList(1, found.size());
     }
 
     /** Reads the description of a jar or zip; without one, the file name is the id. */
@@ -243,6 +262,7 @@ public final class PluginFiles {
     private static PluginFile placed(PluginFile from, Path target) throws IOException {
         Path whole = target.resolveSibling(target.getFileName() + NEW);
         Files.copy(from.path, whole, StandardCopyOption.REPLACE_EXISTING);
+        force(whole);
         rename(whole, target);
         return read(target);
     }
@@ -289,6 +309,14 @@ public final class PluginFiles {
 
     private static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        force(to.resolveSibling(""));
+    }
+
+    /** Writes a file or directory to the disk, so that it survives a loss of power. */
+    public static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
     }
 
     /** Whether a file with this name is a kit jar or zip. */

@@ -128,7 +128,7 @@ public final class Catalogue {
         return inService;
     }
 
-    /** Empty unless the name is that of a usable script kit. Waits for the first load, and for one that may find the kit. */
+    /** Empty unless the name is that of a usable script or jar. Waits for the first load, and for one that may find the kit. */
     Optional<InstalledScript> installed(String name) throws KitException {
         if (Adapters.isAdapted(name)) {
             return Optional.empty();
@@ -138,8 +138,17 @@ public final class Catalogue {
             awaitLoad(bare);
         }
         return kits.containsKey(bare)
-                ? scripts.installed(bare).or(() -> shipped.flatMap(loaded -> loaded.installed(bare)))
+                ? scripts.installed(bare)
+                        .or(() -> jars.find(bare).map(InstalledScript::ofJar))
+                        .or(() -> shipped.flatMap(loaded -> loaded.installed(bare)))
                 : Optional.empty();
+    }
+
+    /** Such a jar is built with this runtime's classes, so an earlier version of it may not run. */
+    boolean isJarOfTheProject(String name) {
+        return jars.find(bare(name))
+                .filter(jar -> jar.plugin().isOfTheProject())
+                .isPresent();
     }
 
     String whyNotInstalled(String name) {

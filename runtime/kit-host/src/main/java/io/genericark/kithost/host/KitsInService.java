@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the version of a script kit for each action, so that a change of its files never stops a healthy service.
+ * Chooses the version of a script kit or jar for each action, so that a change of its files never stops a healthy service.
  *
  * <pre>
  * restore                                        the installed version, of which a copy is kept
@@ -75,7 +75,7 @@ final class KitsInService {
                 ? copies.of(request.tag()).filter(copy -> copy.name().equals(Catalogue.bare(request.kit())))
                 : Optional.empty();
         KitCall.Answer answer =
-                kept.isPresent() ? inService(request, ctx, call, kept.get()) : withoutCopy(request, ctx, call);
+                kept.isPresent() ? inServiceIfTrusted(request, ctx, call, kept.get()) : withoutCopy(request, ctx, call);
         if (stops(request) && answer.outcome() == Outcome.OK) {
             forget(request, ctx);
         }
@@ -108,11 +108,27 @@ final class KitsInService {
         return answer;
     }
 
+    /** The copy of a jar is no help once it cannot be loaded, as when its signer is no longer trusted. */
+    private KitCall.Answer inServiceIfTrusted(ActionRequest request, KitContext ctx, Call call, KeptScript kept)
+            throws KitException, InterruptedException {
+        try {
+            return inService(request, ctx, call, kept);
+        } catch (KitException e) {
+            if (!kept.isJar() || e.kind() != KitException.Kind.DENIED) {
+                throw e;
+            }
+            ctx.log().warn("{}: {}", e.what(), e.why());
+            forget(request, ctx);
+            return withoutCopy(request, ctx, call);
+        }
+    }
+
     private KitCall.Answer inService(ActionRequest request, KitContext ctx, Call call, KeptScript kept)
             throws KitException, InterruptedException {
         InstalledScript installed = catalogue.installed(request.kit()).orElse(null);
         if (installed == null) {
-            return withCopy(request, ctx, call, kept, catalogue.whyNotInstalled(request.kit()));
+            String why = kept.isJar() ? "its jar is missing or refused" : catalogue.whyNotInstalled(request.kit());
+            return withCopy(request, ctx, call, kept, why);
         }
         if (kept.is(installed) && installed.kit().isPresent()) {
             holdBack(request, null);
@@ -190,9 +206,11 @@ final class KitsInService {
         return "hung " + installed.key();
     }
 
-    private static String warning(ActionRequest request, String why) {
+    private String warning(ActionRequest request, String why) {
+        boolean isJar = copies.of(request.tag()).filter(KeptScript::isJar).isPresent();
         return "kit " + request.kit() + " has changed, and the previous version stays in use: " + why
-                + ". Next: fix its files on this node; if the change is intended, take " + request.tag()
+                + ". Next: " + (isJar ? "ark plugin list, ark plugin rollback PLUGIN" : "fix its files on this node")
+                + "; if the change is intended, take " + request.tag()
                 + " out of service and restore it";
     }
 
@@ -223,6 +241,10 @@ final class KitsInService {
     }
 
     private Optional<KeptScript> keep(ActionRequest request, KitContext ctx, InstalledScript installed) {
+        if (catalogue.isJarOfTheProject(request.kit())) {
+            forget(request, ctx);
+            return Optional.empty();
+        }
         try {
             KeptScript kept = copies.keep(request.tag(), Catalogue.bare(request.kit()), installed);
             holdBack(request, null);

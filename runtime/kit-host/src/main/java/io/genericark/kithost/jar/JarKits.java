@@ -1,13 +1,11 @@
 package io.genericark.kithost.jar;
 
 import io.genericark.api.RecoveryKit;
-import io.genericark.kitclient.plugins.ContentHash;
 import io.genericark.kitclient.plugins.PluginApi;
 import io.genericark.kitclient.plugins.PluginDirectories;
 import io.genericark.kitclient.plugins.PluginFiles;
 import io.genericark.kitclient.plugins.PluginFiles.PluginFile;
 import io.genericark.kitclient.plugins.PluginFiles.State;
-import io.genericark.kitclient.plugins.UnpackedZip;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.files.FileName;
 import io.genericark.kithost.files.FoundKit;
@@ -16,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.pf4j.PluginState;
 import org.pf4j.PluginWrapper;
@@ -24,7 +24,7 @@ import org.pf4j.PluginWrapper;
 /**
  * The kits of a node's PF4J jars. Each jar has its own class loader with {@link SharedClasses} as parent, and sees the classes of
  * the jars that it depends on. A jar that cannot be loaded is refused without affecting the others; so is one that has neither a kit nor
- * dependents. Loaded once: a changed jar needs a new process. Used by one thread at a time; blocks while jars are read.
+ * dependents. Loaded once: a changed jar needs a new process. Loaded by one thread at a time; blocks while jars are read.
  */
 public final class JarKits {
 
@@ -35,7 +35,15 @@ public final class JarKits {
     private final PluginDirectories directories;
     private final List<FoundKit> loaded = new ArrayList<>();
     private final List<RefusedFile> refused = new ArrayList<>();
+    private final Map<String, LoadedJar> byKit = new ConcurrentHashMap<>();
     private boolean done;
+
+    /**
+     * A kit of a jar or zip.
+     *
+     * @param archive the file that it was loaded from: its source, or a private copy
+     */
+    public record LoadedJar(FoundKit found, Path archive, PluginFile plugin) {}
 
     /** For directories that need not exist. */
     public JarKits(PluginDirectories directories) {
@@ -51,14 +59,36 @@ public final class JarKits {
     public void load(Consumer<FoundKit> found, Consumer<RefusedFile> refusals) {
         if (!done) {
             done = true;
-            loadAll();
+            loadAll(jars());
         }
         loaded.forEach(found);
         refused.forEach(refusals);
     }
 
-    private void loadAll() {
-        List<Path> jars = jars();
+    /** Empty unless a jar has this kit. Any thread. */
+    public Optional<LoadedJar> find(String kit) {
+        return Optional.ofNullable(byKit.get(kit));
+    }
+
+    /**
+     * Loads a kit from a jar that is not installed, with class loaders of its own. It needs a signature like any other.
+     *
+     * @throws IOException when it cannot be used; the message says why
+     */
+    public static RecoveryKit loadCopy(PluginDirectories directories, Path jar, String kit) throws IOException {
+        List<Path> files = new ArrayList<>(List.of(jar));
+        new PluginFiles(directories).neededBy(PluginFiles.read(jar)).forEach(needed -> files.add(needed.path()));
+        JarKits copy = new JarKits(directories);
+        copy.loadAll(files);
+        return copy.find(kit)
+                .map(loaded -> loaded.found().kit())
+                .orElseThrow(() -> new IOException(copy.refused.stream()
+                        .map(RefusedFile::reason)
+                        .findFirst()
+                        .orElse("it has no such kit")));
+    }
+
+    private void loadAll(List<Path> jars) {
         if (jars.isEmpty()) {
             return;
         }
@@ -68,8 +98,8 @@ public final class JarKits {
         for (Optional<Jar> next = order.next(); next.isPresent(); next = order.next()) {
             Jar jar = next.get();
             try {
-                List<RecoveryKit> kits = load(plugins, jar.content());
-                kits.forEach(kit -> loaded.add(new FoundKit(kit, jar.file().toString(), jar.hash())));
+                List<RecoveryKit> kits = load(plugins, jar.content().classes());
+                kits.forEach(kit -> add(kit, jar));
                 if (kits.isEmpty()) {
                     withoutKits.add(jar);
                 }
@@ -85,7 +115,15 @@ public final class JarKits {
                 .forEach(jar -> refused.add(new RefusedFile(jar.file().toString(), WITHOUT_KIT)));
     }
 
+    private void add(RecoveryKit kit, Jar jar) {
+        FoundKit found = new FoundKit(kit, jar.file().toString(), jar.content().hash());
+        Path archive = jar.content().archive();
+        loaded.add(found);
+        byKit.put(kit.descriptor().name(), new LoadedJar(found, archive, PluginFiles.read(archive)));
+    }
+
     private List<Jar> described(KitPlugins plugins, List<Path> files) {
+        Optional<TrustedJars> trusted = directories.signatures().map(TrustedJars::new);
         List<Jar> jars = new ArrayList<>();
         for (Path file : files) {
             Optional<String> unnamed = FileName.problem(file);
@@ -94,9 +132,10 @@ public final class JarKits {
                 continue;
             }
             try {
-                String hash = ContentHash.of(file);
-                Path content = file.toString().endsWith(".zip") ? UnpackedZip.of(file, hash) : file;
-                jars.add(new Jar(file, content, hash, plugins.describe(content)));
+                JarContent content = trusted.isPresent() ? trusted.get().admit(file) : JarContent.inPlace(file);
+                jars.add(new Jar(file, content, plugins.describe(content.classes())));
+            } catch (UntrustedJarException e) {
+                refused.add(new RefusedFile(file.toString(), String.valueOf(e.getMessage())));
             } catch (RuntimeException | IOException e) {
                 refused.add(new RefusedFile(file.toString(), reason(e)));
             }

@@ -1,8 +1,14 @@
 package io.genericark.kithost.jar;
 
 import io.genericark.kitclient.plugins.PluginApi;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import org.pf4j.CompoundPluginDescriptorFinder;
 import org.pf4j.CompoundPluginLoader;
 import org.pf4j.DefaultPluginLoader;
@@ -76,6 +82,25 @@ final class KitPlugins extends JarPluginManager {
     protected PluginDescriptorFinder createPluginDescriptorFinder() {
         return new CompoundPluginDescriptorFinder()
                 .add(new PropertiesPluginDescriptorFinder())
-                .add(new ManifestPluginDescriptorFinder());
+                .add(new ManifestPluginDescriptorFinder() {
+                    /** Signing gives a zip a second manifest, which does not describe the plugin. */
+                    @Override
+                    protected Manifest readManifestFromDirectory(Path zip) {
+                        Path classes = zip.resolve("classes");
+                        return super.readManifestFromDirectory(
+                                describesPlugin(classes.resolve(JarFile.MANIFEST_NAME)) ? classes : zip);
+                    }
+                });
+    }
+
+    private static boolean describesPlugin(Path manifest) {
+        if (!Files.isRegularFile(manifest)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(manifest)) {
+            return new Manifest(in).getMainAttributes().getValue("Plugin-Id") != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -20,10 +20,8 @@ final class LoadOrder {
      * A jar that has not been loaded.
      *
      * @param file the jar or zip
-     * @param content the jar, or the directory of an unpacked zip
-     * @param hash of the file
      */
-    record Jar(Path file, Path content, String hash, PluginDescriptor descriptor) {}
+    record Jar(Path file, JarContent content, PluginDescriptor descriptor) {}
 
     private final KitPlugins plugins;
     private final List<Jar> waiting;

@@ -1,9 +1,11 @@
 package io.genericark.kithost.script;
 
 import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.plugins.PluginFiles;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
+import io.genericark.kithost.jar.JarKits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,10 +17,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A script kit as the scripts directory has it now.
+ * A script kit as the scripts directory has it now, or the kit of a jar as it was loaded.
  *
  * @param entry its file or directory
- * @param snapshot the copy of the scripts directory that has its last good version
+ * @param snapshot the copy of the scripts directory that has its last good version; for a jar, the file that was loaded
  * @param hash of that version
  * @param key differs for each version that could behave differently
  * @param kit empty when its executables cannot be used as they are
@@ -30,6 +32,11 @@ public record InstalledScript(
     static InstalledScript ofFunctions(FoundKit found, Path snapshot) {
         return new InstalledScript(
                 Path.of(found.source()), snapshot, found.hash(), found.hash(), Optional.of(found.kit()), "");
+    }
+
+    /** The kit of a jar. */
+    public static InstalledScript ofJar(JarKits.LoadedJar jar) {
+        return ofFunctions(jar.found(), jar.archive());
     }
 
     /** Executables run in place, so they are read now: the last scan of the directory may be a second old. Blocks. */
@@ -58,6 +65,11 @@ public record InstalledScript(
             throw new IllegalArgumentException("it is not executable; run chmod +x " + entry);
         }
         return ExecutableKit.loadFile(entry, children);
+    }
+
+    /** Whether it is a jar or zip. */
+    boolean isJar() {
+        return PluginFiles.isArchive(entry.toString()) && !Files.isDirectory(snapshot);
     }
 
     /** Whether it runs from the scripts directory itself. */

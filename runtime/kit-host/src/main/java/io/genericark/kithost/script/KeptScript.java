@@ -4,11 +4,13 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.plugins.PluginDirectories;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.kithost.files.Snapshots;
+import io.genericark.kithost.jar.JarKits;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -24,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A version of a script kit that resources are in service with, in a directory of {@link KeptScripts}. Thread-safe; blocks. */
+/** A version of a script kit or jar that resources are in service with, in a directory of {@link KeptScripts}. Thread-safe; blocks. */
 public final class KeptScript {
     private static final String SCRIPTS = "scripts";
     private static final String FACTS = "kit.properties";
@@ -32,11 +34,13 @@ public final class KeptScript {
     private final Path directory;
     private final Properties facts;
     private final ScriptLoader loader;
+    private final PluginDirectories plugins;
     private final Lock loading = new ReentrantLock();
     private @Nullable RecoveryKit kit;
 
     /** Reads what {@link #write} has written. */
-    KeptScript(Path directory, Children children, Python python) throws IOException {
+    KeptScript(Path directory, Children children, Python python, PluginDirectories plugins) throws IOException {
+        this.plugins = plugins;
         this.directory = directory;
         this.facts = new Properties();
         this.loader = new ScriptLoader(directory.resolve(SCRIPTS), children, python);
@@ -49,8 +53,12 @@ public final class KeptScript {
     static void write(Path directory, String name, InstalledScript installed) throws IOException {
         Path scripts = Files.createDirectories(directory).resolve(SCRIPTS);
         Path entry = scripts.resolve(String.valueOf(installed.entry().getFileName()));
-        Snapshots.copyAll(
-                installed.runsInPlace() ? installed.entry().resolveSibling(".") : installed.snapshot(), scripts);
+        if (installed.isJar()) {
+            copyJar(installed, entry);
+        } else {
+            Snapshots.copyAll(
+                    installed.runsInPlace() ? installed.entry().resolveSibling(".") : installed.snapshot(), scripts);
+        }
         if (!Files.exists(entry) && installed.runsInPlace()) {
             Snapshots.copyAll(installed.entry(), entry); // a link to a directory
         }
@@ -60,6 +68,7 @@ public final class KeptScript {
         Properties facts = new Properties();
         facts.setProperty("name", name);
         facts.setProperty("entry", String.valueOf(entry.getFileName()));
+        facts.setProperty("jar", Boolean.toString(installed.isJar()));
         facts.setProperty("key", installed.key());
         facts.setProperty("hash", Files.isDirectory(entry) ? ContentHash.ofAll(entry) : installed.hash());
         facts.setProperty(
@@ -69,6 +78,13 @@ public final class KeptScript {
                         : executables(entry));
         try (Writer out = Files.newBufferedWriter(directory.resolve(FACTS))) {
             facts.store(out, null);
+        }
+    }
+
+    private static void copyJar(InstalledScript installed, Path copy) throws IOException {
+        Files.createDirectories(copy.resolveSibling(""));
+        if (!ContentHash.of(Files.copy(installed.snapshot(), copy)).equals(installed.hash())) {
+            throw new IOException(installed.entry() + " was replaced after it had been loaded");
         }
     }
 
@@ -89,6 +105,11 @@ public final class KeptScript {
     /** The name of the kit. */
     public String name() {
         return fact("name");
+    }
+
+    /** Whether it is a jar or zip. */
+    public boolean isJar() {
+        return Boolean.parseBoolean(fact("jar"));
     }
 
     /** As nodes compare it. */
@@ -114,6 +135,9 @@ public final class KeptScript {
     public RecoveryKit kit() throws KitException, InterruptedException {
         loading.lockInterruptibly();
         try {
+            if (kit == null && isJar()) {
+                kit = loadJar();
+            }
             if (kit == null) {
                 Path scripts = directory.resolve(SCRIPTS);
                 LoadedScript loaded = loader.load(scripts.resolve(fact("entry")), scripts, LoadedScript.Version.NONE);
@@ -128,6 +152,20 @@ public final class KeptScript {
             return kit;
         } finally {
             loading.unlock();
+        }
+    }
+
+    private RecoveryKit loadJar() throws KitException {
+        Path jar = directory.resolve(SCRIPTS).resolve(fact("entry"));
+        try {
+            return JarKits.loadCopy(plugins, jar, name());
+        } catch (IOException e) {
+            throw new KitException(
+                    KitException.Kind.DENIED,
+                    "the copy of kit " + name() + " in " + jar + " cannot be used",
+                    String.valueOf(e.getMessage()),
+                    "ark plugin list",
+                    e);
         }
     }
 

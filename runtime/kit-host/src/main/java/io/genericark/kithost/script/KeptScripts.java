@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.genericark.kitclient.plugins.PluginDirectories;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.Snapshots;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The version of its script kit that each resource is in service with. The copies are on disk, so they outlast the kit-host and the node.
+ * The version of its script kit or jar that each resource is in service with. The copies are on disk, so they outlast the kit-host and the node.
  * Each version has a directory, whose {@code users} names the resources; it is deleted with the last of them. Thread-safe; blocks.
  */
 public final class KeptScripts {
@@ -30,6 +31,7 @@ public final class KeptScripts {
     private final Path directory;
     private final Children children;
     private final Python python;
+    private final PluginDirectories plugins;
     private final Map<String, KeptScript> byTag = new HashMap<>();
     private boolean isRead;
 
@@ -38,7 +40,8 @@ public final class KeptScripts {
      *
      * @param directory on a file system that allows programs to run; created when needed
      */
-    public KeptScripts(Path directory, Children children, Python python) {
+    public KeptScripts(Path directory, Children children, Python python, PluginDirectories plugins) {
+        this.plugins = plugins;
         this.directory = directory;
         this.children = children;
         this.python = python;
@@ -58,7 +61,7 @@ public final class KeptScripts {
         for (String name : names(directory)) {
             try {
                 if (!name.equals(UNFINISHED)) {
-                    KeptScript version = new KeptScript(directory.resolve(name), children, python);
+                    KeptScript version = new KeptScript(directory.resolve(name), children, python, plugins);
                     names(version.directory().resolve(USERS))
                             .forEach(user -> byTag.put(URLDecoder.decode(user, UTF_8), version));
                 }
@@ -89,7 +92,7 @@ public final class KeptScripts {
             KeptScript.write(unfinished, kit, installed);
             Files.createDirectory(unfinished.resolve(USERS));
             version = new KeptScript(
-                    Files.move(unfinished, directory.resolve(UUID.randomUUID().toString())), children, python);
+                    Files.move(unfinished, directory.resolve(UUID.randomUUID().toString())), children, python, plugins);
         }
         if (!version.equals(byTag.get(tag))) {
             Files.write(user(version, tag), new byte[0]);

@@ -35,12 +35,12 @@ import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.common.TimingInForce;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitHosts;
-import io.genericark.node.kits.PluginChanges;
 import io.genericark.node.kits.ScriptsDirectory;
 import io.genericark.node.membership.ClusterBootstrap;
 import io.genericark.node.membership.ClusterRecovery;
 import io.genericark.node.membership.MemberCommands;
 import io.genericark.node.membership.UpgradeProgress;
+import io.genericark.node.plugins.PluginService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +75,7 @@ final class NodeAdmin implements AdminService {
     private final PushReview pushReview;
     private final Supplier<NodeReport> report;
     private final Supplier<AdminReply.Configured> configured;
-    private final PluginChanges plugins;
+    private final PluginService plugins;
     private final PreflightMonitor preflights;
     private final NodeHistory history;
     private final PeerRequests peers;
@@ -135,6 +135,7 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.InstallKit install -> install(install, by);
             case AdminRequest.Operations asked -> history.latest(asked);
             case AdminRequest.OneOperation(OperationId id) -> history.one(id);
+            case AdminRequest.PluginStep _ -> failed(Failure.BAD_REQUEST, "only nodes ask this of each other");
             case AdminRequest.ToNode asked -> peers.ask(asked);
             case AdminRequest.Kits kits -> kits();
             case AdminRequest.OneKit(String name) -> kit(name);
@@ -142,7 +143,8 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.Examine(AdminRequest.Scope scope) -> examine(scope);
             case AdminRequest.Configuration configuration -> configured.get();
             case AdminRequest.Plugins asked -> plugins.list();
-            case AdminRequest.ChangePlugin change -> plugins.change(change, by);
+            case AdminRequest.ChangePlugin change -> plugins.change(change, AdminRequest.PluginOptions.NONE, by);
+            case AdminRequest.ChangePluginWith(var change, var options) -> plugins.change(change, options, by);
             case AdminRequest.Fence(NodeId node) ->
                 new RequestedFencing(self, kitHosts)
                         .shutDown(replicatedState.state(), report.get().quorum(), node);

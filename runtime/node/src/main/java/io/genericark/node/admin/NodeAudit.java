@@ -80,6 +80,8 @@ final class NodeAudit {
                         : "replace changes of kit " + review.push().name() + " on " + review.overwrite();
             case AdminRequest.InstallKit install -> "install kit " + install.name();
             case AdminRequest.ChangePlugin change -> change.change().word() + " plugin " + change.subject();
+            case AdminRequest.ChangePluginWith(var change, var options) ->
+                words(change) + (options.allNodes() ? " on all nodes" : "") + (options.force() ? ", forced" : "");
             case AdminRequest.Fence fence -> "fence " + fence.node();
             case AdminRequest.FormCluster _ -> "form a new cluster";
             case AdminRequest.RecoverCluster _ -> "recover the cluster from this node";
@@ -106,6 +108,7 @@ final class NodeAudit {
                     AdminRequest.Examine _,
                     AdminRequest.PlanRecovery _,
                     AdminRequest.Configuration _,
+                    AdminRequest.PluginStep _,
                     AdminRequest.Plugins _ -> "";
         };
     }
@@ -148,6 +151,8 @@ final class NodeAudit {
                     AdminReply.Examined _,
                     AdminReply.RecoveryPlan _,
                     AdminReply.Configured _,
+                    AdminReply.JarPart _,
+                    AdminReply.PluginProgress _,
                     AdminReply.PluginList _ -> new Outcome(0, Result.DONE, "");
         };
     }

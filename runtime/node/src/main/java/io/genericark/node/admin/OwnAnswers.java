@@ -6,6 +6,7 @@ import io.genericark.admin.NodeReport;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.node.checks.RehearsalScheduler;
 import io.genericark.node.kits.PushedKits;
+import io.genericark.node.plugins.PluginService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -15,7 +16,8 @@ record OwnAnswers(
         RehearsalScheduler rehearsals,
         Supplier<NodeReport> report,
         Consumer<NodeEvent> events,
-        PushedKits pushed) {
+        PushedKits pushed,
+        PluginService plugins) {
     AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);
@@ -26,6 +28,7 @@ record OwnAnswers(
             case AdminRequest.Rehearse asked -> rehearsals.begin(asked.tags());
             case AdminRequest.Rehearsals _ -> rehearsals.results();
             case AdminRequest.AcceptRehearsal asked -> rehearsals.accept(asked.tags());
+            case AdminRequest.PluginStep step -> plugins.answer(step);
             case AdminRequest.Repair asked -> {
                 events.accept(new NodeEvent.RepairRequested(asked.tag()));
                 yield checks();

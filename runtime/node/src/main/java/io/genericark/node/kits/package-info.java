@@ -1,5 +1,5 @@
 /**
- * The files of kits on this node: pushed scripts, installed plugins, and their problems. Read first: {@link
+ * The files of kits on this node: pushed scripts, and the problems of kit files. Read first: {@link
  * PushedKits}.
  */
 @org.jspecify.annotations.NullMarked

@@ -319,7 +319,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         backup.others().forEach((kit, version) -> {
             if (kit.indexOf(':') < 0) {
                 ark.tell(Message.of(
-                        "note: kit {} is not in the backup. If a node lacks it: ark plugin install FILE",
+                        "note: kit {} is not in the backup. If a node lacks it: ark plugin install FILE --all-nodes",
                         (kit + " " + version).strip()));
             }
         });

@@ -105,6 +105,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
                     AdminRequest.RecoverCluster _,
                     AdminRequest.Configuration _,
                     AdminRequest.Plugins _,
+                    AdminRequest.ChangePluginWith _,
                     AdminRequest.KitFiles _,
                     AdminRequest.RunKit _,
                     AdminRequest.InstallKit _,

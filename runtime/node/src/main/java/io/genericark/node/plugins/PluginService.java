@@ -1,0 +1,176 @@
+package io.genericark.node.plugins;
+
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminReply.Failure;
+import io.genericark.admin.AdminRequest;
+import io.genericark.admin.AdminRequest.ChangePlugin;
+import io.genericark.admin.AdminRequest.PluginChange;
+import io.genericark.admin.AdminRequest.PluginOptions;
+import io.genericark.admin.AdminRequest.PluginStep;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.kit.ClusterPlugin;
+import io.genericark.core.state.ClusterState;
+import io.genericark.kitclient.plugins.PluginDirectories;
+import io.genericark.kitclient.plugins.PluginFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers operators and other nodes about plugins, and keeps this node's plugins in line with the cluster's. Thread-safe. */
+public final class PluginService implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginService.class);
+    private static final String OWN_USER = String.valueOf(System.getProperty("user.name"));
+    private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(5);
+
+    private final PluginPorts.Cluster cluster;
+    private final PluginHistory history;
+    private final JarTransfer transfer;
+    private final PluginTrials trials;
+    private final LocalChanges local;
+    private final ClusterChanges everywhere;
+    private final PluginReconciler reconciler;
+    private final PluginListing listing;
+    private final ReentrantLock oneChange = new ReentrantLock();
+    private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("plugins").daemon().factory());
+    private volatile Function<AdminRequest.ToNode, AdminReply> peers =
+            _ -> new AdminReply.Failed(Failure.UNAVAILABLE, "this node is starting");
+    private volatile Map<String, ClusterPlugin> seen = Map.of();
+
+    PluginService(PluginPorts.Cluster cluster, PluginPorts.Hosts hosts, PluginDirectories directories, Path stateDir)
+            throws IOException {
+        this.cluster = cluster;
+        Function<PluginStep, AdminReply> ask = step -> peers.apply(step);
+        var files = new PluginFiles(directories);
+        var store = new JarStore(stateDir.resolve("plugin-jars"));
+        var installed = new InstalledPlugins(files, store, hosts);
+        var checks = new PluginChecks(files, hosts);
+        history = new PluginHistory(stateDir);
+        transfer = new JarTransfer(cluster, ask, store);
+        trials = new PluginTrials(cluster, installed, checks, transfer);
+        local = new LocalChanges(cluster, files, installed, checks, store, history);
+        everywhere = new ClusterChanges(cluster, new NodePolls(cluster, ask), files, installed, store);
+        reconciler = new PluginReconciler(local, hosts, trials, transfer);
+        listing = new PluginListing(cluster, hosts, files, installed, history, reconciler);
+    }
+
+    /** From now on, this takes requests to the node that they name, which may be this one. */
+    public void askPeersWith(Function<AdminRequest.ToNode, AdminReply> next) {
+        peers = next;
+    }
+
+    void start() {
+        var millis = BETWEEN_ROUNDS.toMillis();
+        var _ = rounds.scheduleWithFixedDelay(this::reconcile, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Takes a newer state. Returns at once. */
+    void follow(ClusterState state) {
+        if (cluster.hasJoined(state) && !state.kits().plugins().equals(seen)) {
+            seen = state.kits().plugins();
+            try {
+                rounds.execute(this::reconcile);
+            } catch (RejectedExecutionException closed) {
+                LOG.trace("ending", closed);
+            }
+        }
+    }
+
+    /** One round. Blocks. */
+    synchronized void reconcile() {
+        try {
+            reconciler.round();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException bug) {
+            LOG.error("plugins could not be compared with the cluster's; this is a bug, please report it", bug);
+        }
+    }
+
+    List<Diagnostic> problems() {
+        return reconciler.problems();
+    }
+
+    /** Answers another node at once. */
+    public AdminReply answer(PluginStep step) {
+        return switch (step) {
+            case AdminRequest.ReadJar read -> transfer.read(read);
+            case AdminRequest.TryPlugin trial -> trials.progress(trial.proposal());
+            case AdminRequest.PluginInUse asked -> reconciler.progress(asked.id(), asked.number());
+        };
+    }
+
+    public AdminReply list() {
+        try {
+            return listing.list();
+        } catch (IOException e) {
+            return new AdminReply.Failed(Failure.UNAVAILABLE, "the plugins directory cannot be read: " + e);
+        }
+    }
+
+    /** Blocks until the change is in effect; one at a time. */
+    public AdminReply change(ChangePlugin change, PluginOptions options, String by) {
+        if (!by.equals(OWN_USER) && !by.equals("root")) {
+            return refused("only root and " + OWN_USER + ", the user that runs this node, may change its plugins, not "
+                    + by + ". Next: sudo ark plugin " + change.change().word());
+        }
+        if (!oneChange.tryLock()) {
+            return refused("another plugin change is in progress; wait until it is done. Next: ark plugin list");
+        }
+        try {
+            LOG.info("{} asked to {} plugin {}", by, change.change().word(), change.subject());
+            var done = make(change, options, by);
+            LOG.info("{}", done);
+            return new AdminReply.PluginChanged(done);
+        } catch (RefusedChangeException e) {
+            return refused(e.why() + ". Nothing was changed");
+        } catch (ClusterChanges.UnknownResultException e) {
+            return new AdminReply.Failed(Failure.UNKNOWN, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            return new AdminReply.Failed(Failure.UNKNOWN, "the files of plugins could not be changed: " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new AdminReply.Failed(Failure.UNKNOWN, "the node is stopping");
+        } finally {
+            oneChange.unlock();
+        }
+    }
+
+    private String make(ChangePlugin change, PluginOptions options, String by)
+            throws RefusedChangeException, ClusterChanges.UnknownResultException, IOException, InterruptedException {
+        var isOfFile = change.change() == PluginChange.INSTALL || change.change() == PluginChange.UPGRADE;
+        var byId = isOfFile ? change : new ChangePlugin(change.change(), local.id(change.subject()));
+        return options.allNodes() || (change.change() == PluginChange.ROLLBACK && wasLastOnAllNodes(byId.subject()))
+                ? everywhere.make(byId, options, by)
+                : local.make(change, options);
+    }
+
+    /** A rollback goes as far as the change that it undoes. */
+    private boolean wasLastOnAllNodes(String id) throws IOException {
+        var plugin = cluster.state().kits().plugin(id);
+        return plugin.jar().exists()
+                || (plugin.previous().exists()
+                        && !history.previous(id).exists()
+                        && local.installed().added(id).isEmpty());
+    }
+
+    private static AdminReply refused(String why) {
+        return new AdminReply.Failed(Failure.REFUSED, why);
+    }
+
+    @Override
+    public void close() {
+        rounds.shutdownNow();
+        trials.close();
+    }
+}
