@@ -131,6 +131,16 @@
                     <filemode>644</filemode>
                   </mapper>
                 </data>
+                <data><!-- manual pages and completion -->
+                  <type>directory</type>
+                  <src>${project.build.directory}/share</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share</prefix>
+                    <filemode>644</filemode>
+                    <dirmode>755</dirmode>
+                  </mapper>
+                </data>
                 <data>
                   <type>link</type>
                   <linkName>/usr/sbin/ark</linkName>
@@ -217,6 +227,13 @@
                 </entry>
                 <entry><name>/usr/lib/systemd/system/ark.service</name><file>systemd/ark.service</file><user>root</user><group>root</group><mode>0644</mode></entry>
                 <entry><name>/usr/lib/systemd/system/ark@.service</name><file>systemd/ark@.service</file><user>root</user><group>root</group><mode>0644</mode></entry>
+                <entry><!-- manual pages and completion; the directories belong to the system -->
+                  <name>/usr/share</name>
+                  <collect><from>${project.build.directory}/share</from><directories>false</directories></collect>
+                  <ruleset>program</ruleset>
+                  <user>root</user>
+                  <group>root</group>
+                </entry>
                 <entry><name>/usr/sbin/ark</name><linkTo>/opt/ark/ark</linkTo><user>root</user><group>root</group></entry>
                 <entry><name>/opt/ark/java/lib/security/jssecacerts</name><linkTo>/etc/ark/cacerts</linkTo><user>root</user><group>root</group></entry>
                 <entry><name>/etc/ark</name><directory>true</directory><user>root</user><group>root</group><mode>0755</mode></entry>

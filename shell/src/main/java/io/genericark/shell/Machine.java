@@ -5,7 +5,9 @@ import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Language;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
+import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
+import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -15,6 +17,8 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /** The console of this process: a terminal or a pipe. */
@@ -73,7 +77,21 @@ final class Machine {
     private static Optional<String> ask(String question) {
         System.err.print(question);
         System.err.flush();
-        return terminal().map(t -> Optional.ofNullable(t.readLine()).orElse(""));
+        // on a thread of its own, because Ctrl-C does not end a read
+        var line = new FutureTask<Optional<String>>(() -> terminal().flatMap(t -> Optional.ofNullable(t.readLine())));
+        Thread.ofPlatform().daemon().start(line);
+        Optional<String> answer;
+        try {
+            answer = line.get();
+        } catch (InterruptedException ctrlC) {
+            answer = Optional.empty();
+        } catch (ExecutionException e) {
+            throw new CommandFailure(Exit.FAILED, Message.of("cannot read from the terminal: {}", e.getCause()));
+        }
+        if (answer.isEmpty()) {
+            System.err.println();
+        }
+        return answer;
     }
 
     /** {@code stty} answers much faster than a terminal library starts. */

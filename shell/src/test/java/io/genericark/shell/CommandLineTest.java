@@ -387,9 +387,10 @@ class CommandLineTest {
                 "watch status          | watch is a command of the interactive shell | Next: ark",
                 "node                  | ark node needs a command: drain, fence, add, replace,  | Next: ark node --help",
                 "status --foo          | ark status has no option --foo | Next: ark status --help",
-                "status extra          | 'extra' is one argument too many | Next: ark status",
-                "switchover web node-a | --to NODE is missing | Next: ark switchover TAG --to NODE",
-                "switchover            | TAG and --to NODE are missing | Next: ark switchover TAG --to NODE",
+                "status web extra      | 'extra' is one argument too many | Next: ark status [TAG]",
+                "switchover            | TAG is missing | Next: ark switchover TAG [NODE]",
+                "resource create       | TAG and --kit KIT are missing | Next: ark resource create TAG [NAME=VALUE] --kit KIT",
+                "resource create web   | --kit KIT is missing | Next: ark resource create TAG [NAME=VALUE] --kit KIT",
                 "restore web --on      | --on NODE is missing | Next: ark restore TAG",
                 "resource create web --kit web.sh --param port | --param needs NAME=VALUE, such as --param port=8080;"
                         + " you gave 'port' | Next: ark resource create TAG [NAME=VALUE] --kit KIT",

@@ -3,6 +3,7 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminRequest;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -89,17 +90,25 @@ class DoctorTest {
                 .contains("vip (ec2-routetable) on node-b\n", "this node's role lacks ec2:ReplaceRoute")
                 .contains("web (web.sh) on node-b: timed out, preflight took too long")
                 .contains("! a restore of web on node-a would fail: ec2:ReplaceRoute: this node's role lacks it."
-                        + " Next: allow it in the role's policy; then ark doctor on node-a");
-        assertThat(ark("doctor", "--node", "node-a").out()).startsWith("! a restore of web on node-a would fail");
+                        + " Next: allow it in the role's policy; then ark doctor --node node-a");
+
         assertThat(ark("doctor", "-o", "json").out())
-                .startsWith("{\"format\":\"ark.doctor/1\",\"node\":\"node-b\",\"examinations\":[{\"tag\":\"vip\"");
+                .startsWith(
+                        "{\"format\":\"ark.doctor/1\",\"node\":\"node-b\",\"on\":\"node-b\",\"examinations\":[{\"tag\":\"vip\"");
         assertThat(ark("status").out()).contains("degraded: 1 problem", "a restore of web on node-a would fail");
+
+        cluster.silence(FakeCluster.A);
+        var last = ark("doctor", "--node", "node-a");
+        assertThat(last.code()).isEqualTo(Exit.FAILED.code());
+        assertThat(last.out()).startsWith("! a restore of web on node-a would fail");
     }
 
     @Test
     void aWeakerGuardIsANoteInStatusAndDoctorAndTheClusterStaysOk() {
         cluster.submit(new Command.ReportNode(
                 FakeCluster.A, 1, List.of(Diagnostic.note("the guard is weaker", "only version 1", "reboot"))));
+        cluster.examinationShows(new AdminReply.Examined(List.of()));
+
         for (var ran : List.of(ark("status"), ark("doctor", "--node", "node-a"))) {
             assertThat(ran.code()).isZero();
             assertThat(ran.out()).contains("note: on node-a, the guard is weaker: only version 1. Next: reboot");
@@ -124,10 +133,47 @@ class DoctorTest {
     }
 
     @Test
-    void theDoctorSaysWhereToAskForANodeThatHasFoundNothing() {
-        var ran = ark("doctor", "--node", "node-c");
-        assertThat(ran.code()).isZero();
-        assertThat(ran.out()).contains("no known problems on node-c", "ark doctor");
+    void theDoctorRunsOnTheNodeThatIsNamed() {
+        var ran = ark("doctor", "--node", "node-a");
+
+        assertThat(ran.code()).isEqualTo(Exit.FAILED.code());
+        assertThat(ran.out()).contains("vip (ec2-routetable) on node-a\n", "this node's role lacks ec2:ReplaceRoute");
+        assertThat(cluster.remoteChecks).singleElement().isInstanceOf(AdminRequest.ExamineOn.class);
+        assertThat(ark("doctor", "--node", "node-c"))
+                .isEqualTo(
+                        new Ran(0, "nothing to check on node-c: no resource there has a kit with a preflight\n", ""));
         assertThat(ark("doctor", "--node", "node-x").code()).isEqualTo(Exit.NOT_FOUND.code());
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsNotCalledFine() {
+        createWeb();
+        cluster.silence(FakeCluster.A);
+
+        var ran = ark("doctor", "--node", "node-a");
+
+        assertThat(ran.code()).isEqualTo(Exit.DEGRADED.code());
+        assertThat(ran.err()).contains("node-a was not checked now", "node-a does not answer");
+        assertThat(ark("resource", "check", "web", "--node", "node-a").code()).isEqualTo(Exit.UNREACHABLE.code());
+    }
+
+    @Test
+    void checkPreflightAndPlanRunOnTheNodeThatIsNamed() {
+        createWeb();
+        assertThat(ark("restore", "web").code()).isZero();
+
+        assertThat(ark("resource", "check", "web").err()).contains("ark resource check web --node node-a");
+        assertThat(cluster.remoteChecks).isEmpty();
+        for (var command : List.of("check", "preflight", "plan")) {
+            var ran = ark("resource", command, "web", "--node", "node-a");
+            assertThat(ran.out()).startsWith("web on node-a: ");
+            assertThat(ran.err()).isEmpty();
+        }
+        assertThat(cluster.remoteChecks)
+                .hasSize(3)
+                .allMatch(request -> request.node().equals(FakeCluster.A));
+        assertThat(ark("resource", "check", "web", "--node", "node-a", "-o", "json")
+                        .out())
+                .contains("\"node\":\"node-b\"", "\"on\":\"node-a\"");
     }
 }

@@ -71,7 +71,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     Owners owners = Owners.AT_ONCE;
 
     /** The kits of the answering node. */
-    volatile AdminReply.KitList kits = Samples.KITS;
+    public volatile AdminReply.KitList kits = Samples.KITS;
 
     /** What the rehearsals of each node find. */
     final Map<NodeId, RehearsalFindings> findings = new ConcurrentHashMap<>();
@@ -90,6 +90,13 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     /** Where a client has allowed that. */
     final Set<NodeId> overwritten = ConcurrentHashMap.newKeySet();
+
+    /** Its effective configuration. */
+    volatile String configuration = "ark.node.name = node-b";
+    /** The checks that were begun on other nodes. */
+    final Set<AdminRequest.ToNode> remoteChecks = ConcurrentHashMap.newKeySet();
+    /** How many more commands of clients are accepted; later ones find no quorum. */
+    private int commandsLeft = Integer.MAX_VALUE;
 
     volatile Runnable onRepair = () -> {};
 
@@ -118,6 +125,11 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     /** The answering node hears nothing of this node from now on; the cluster has not decided anything yet. */
     synchronized void silence(NodeId node) {
         silent.add(node);
+    }
+
+    /** Refuses the commands of clients after this many. */
+    synchronized void acceptOnly(int commands) {
+        commandsLeft = commands;
     }
 
     /** Any next request gets this answer. */
@@ -203,6 +215,9 @@ public final class FakeCluster implements AdminService, AutoCloseable {
                 yield new AdminReply.Snapshot(state, report());
             }
             case AdminRequest.Submit submit -> {
+                if (commandsLeft-- <= 0) {
+                    yield new AdminReply.Failed(AdminReply.Failure.NO_QUORUM, "no leader is known");
+                }
                 overtaking.forEach(this::submit);
                 overtaking = List.of();
                 yield new AdminReply.Submitted(submit(submit.command()));
@@ -242,8 +257,12 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.InstallKit install -> new AdminReply.Submitted(install(install));
             case AdminRequest.Inspect inspect -> inspected(inspect);
             case AdminRequest.Examine(AdminRequest.Scope scope) -> examined;
-            case AdminRequest.Configuration configuration ->
-                new AdminReply.Configured("250 ms + 1500 ms", "ark.node.name = node-b", configurationFile);
+            case AdminRequest.InspectOn asked ->
+                remotely(asked, inspected(new AdminRequest.Inspect(asked.tag(), asked.inspection())));
+            case AdminRequest.ExamineOn asked ->
+                remotely(asked, asked.node().equals(C) ? new AdminReply.Examined(List.of()) : examined);
+            case AdminRequest.Configuration _ ->
+                new AdminReply.Configured("250 ms + 1500 ms", configuration, configurationFile);
             case AdminRequest.Plugins plugins -> KitSamples.PLUGINS;
             case AdminRequest.ChangePlugin change ->
                 new AdminReply.PluginChanged(change.change().word() + " " + change.subject());
@@ -266,6 +285,14 @@ public final class FakeCluster implements AdminService, AutoCloseable {
             case AdminRequest.Status status -> throw new IllegalStateException("the admin server renders it");
             case AdminRequest.Watch watch -> throw new IllegalStateException("a stream");
         };
+    }
+
+    /** The result is there at the second request. */
+    private AdminReply remotely(AdminRequest.ToNode request, AdminReply result) {
+        if (silent.contains(request.node())) {
+            return noAnswer(request.node());
+        }
+        return remoteChecks.add(request) ? new AdminReply.Pending() : result;
     }
 
     /** Every node checked everything 7 seconds ago. */

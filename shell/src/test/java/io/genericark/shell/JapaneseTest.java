@@ -35,12 +35,13 @@ class JapaneseTest extends WithWebService {
             value = {
                 "status | クラスター demo",
                 "events | web は node-a で稼働しています（エポック 1）",
-                "help | リソースを作成、変更、表示します。",
+                "help                   | 状態を見る",
+                "help all               | リソースを作成、起動、停止、移動、変更、表示します。",
                 "switchover --help | 対象ノード",
                 "resource create --help | リソースの名前。クラスター内で一意",
                 "resource delete web | web は vip に依存しています。次の操作: ark resource undepend web vip",
                 "resource show db | リソース db は存在しません。次の操作: ark resource list",
-                "switchover web | --to NODE が指定されていません"
+                "switchover             | TAG が指定されていません"
             })
     void helpStatusErrorsAndEventsAreTranslated(String command, String expected) {
         var ran = Ran.inJapanese(socket(), command.split(" "));

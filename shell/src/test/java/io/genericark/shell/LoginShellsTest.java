@@ -141,4 +141,15 @@ class LoginShellsTest {
                 .doesNotContain("watch", "exit");
         assertThat(candidates("ark agent --config ")).isEmpty();
     }
+
+    @Test
+    void bashListsParametersWithTheirHelpAndCompletesFilesAfterASpace() throws IOException, InterruptedException {
+        requireProgram("bash", "bash");
+        assertThat(candidates("ark cluster apply ")).isEmpty();
+
+        type("bash --norc", "source <(ark completion bash)\nark resource create db --kit web.sh \t\tp\t80\nexit\n");
+
+        assertThat(dir.resolve("screen")).content().contains("(integer, required: where it listens)");
+        assertThat(dir.resolve("ran")).hasContent("resource create db --kit web.sh port=80");
+    }
 }

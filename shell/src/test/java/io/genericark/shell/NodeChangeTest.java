@@ -50,7 +50,7 @@ class NodeChangeTest {
         assertThat(ran.err()).contains("node-d is being added and must run to receive the log");
         assertThat(cluster.state().reconfiguration().addresses())
                 .containsEntry(D, new NodeAddress("10.9.0.4:7400", List.of("10.0.0.4")));
-        assertThat(status()).contains("start ark agent on node-d; to undo it: ark node remove node-d");
+        assertThat(status()).contains("systemctl start ark on node-d; to undo it: ark node remove node-d");
 
         cluster.submit(new Command.AddVoter(D, NodeRole.VOTER));
         cluster.submit(new Command.Join(D, 1));

@@ -156,7 +156,7 @@ class PlacementPolicyTest {
     void policiesAreShownExportedAndApplied() throws IOException {
         ok("node", "set", "node-b", "site=osaka 2");
         ok("resource", "create", "web", "--kit", "web.sh", "--param", "port=80", "--policy", "failover=site");
-        assertThat(ok("resource", "show", "web")).contains("failover            SITE");
+        assertThat(ok("resource", "show", "web")).contains("failover            site");
         var exported = ok("cluster", "export");
         assertThat(exported).contains("node set node-b 'site=osaka 2'\n", "--policy failover=site\n");
         var file = Files.writeString(dir.resolve("cluster.ark"), exported);

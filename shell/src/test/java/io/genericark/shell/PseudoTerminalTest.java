@@ -11,24 +11,25 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jline.builtins.ScreenTerminal;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The interactive shell as a process on a pseudo-terminal, judged by what a terminal emulator shows. */
 @Tag("ci")
 class PseudoTerminalTest extends WithWebService {
-    private static final int ROWS = 60;
+    private static final int ROWS = 40;
     private static final String PROMPT = "ark(demo@node-b)>";
 
     private final class Terminal implements AutoCloseable {
         private final ScreenTerminal screen;
         private final Process process;
 
-        Terminal(int columns) throws IOException {
+        Terminal(int columns, String... arguments) throws IOException {
             screen = new ScreenTerminal(columns, ROWS);
             var shell = "stty cols " + columns + " rows " + ROWS
                     + "; exec \"$JAVA\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED "
-                    + ArkMain.class.getName();
+                    + ArkMain.class.getName() + " " + String.join(" ", arguments);
             // a build may have been started with SIGINT ignored, which its children inherit
             var builder = new ProcessBuilder("env", "--default-signal=INT", "script", "-qec", shell, "/dev/null")
                     .redirectErrorStream(true);
@@ -104,10 +105,12 @@ class PseudoTerminalTest extends WithWebService {
     @ValueSource(ints = {80, 140})
     void completionHistoryCtrlCAndWatch(int columns) throws IOException {
         try (var terminal = new Terminal(columns)) {
-            terminal.endsWith(PROMPT).types("switcho\tw\t\t").endsWith(PROMPT + " switchover web --to");
-            terminal.types("n\t\t\t").until(rows -> assertThat(rows.getLast()).matches("node-a +node-b +node-c"));
-            assertThat(terminal.rows()).contains(PROMPT + " switchover web --to node-");
-            terminal.types("b --plan\r").shows("node-b restores web").endsWith(PROMPT);
+            terminal.endsWith(PROMPT)
+                    .types("why n\t\t\t")
+                    .until(rows -> assertThat(rows.getLast()).matches("node-a +node-b +node-c"));
+            assertThat(terminal.rows()).contains(PROMPT + " why node-");
+            terminal.types("\u0015switcho\tw\t--to \t").endsWith(PROMPT + " switchover web --to node-b");
+            terminal.types("--plan\r").shows("node-b restores web").endsWith(PROMPT);
 
             terminal.types("nonsense")
                     .endsWith(PROMPT + " nonsense")
@@ -133,6 +136,26 @@ class PseudoTerminalTest extends WithWebService {
                     .types("\r")
                     .shows("nothing to do")
                     .endsWith(PROMPT);
+        }
+    }
+
+    @Test
+    void ctrlCEndsTheQuestionsOfASingleCommand() throws IOException {
+        try (var terminal = new Terminal(80, "resource", "create")) {
+            terminal.endsWith("Kit:").types("web.sh\r").endsWith("Name of the resource:");
+            terminal.types("\u0003").shows("ark: nothing was done");
+        }
+    }
+
+    @Test
+    void aLongOutputIsShownOneScreenAtATime() throws IOException {
+        try (var terminal = new Terminal(80)) {
+            terminal.endsWith(PROMPT)
+                    .types("help pcs | less\r")
+                    .shows("cluster setup")
+                    .shows("q leaves");
+            assertThat(terminal.rows()).noneMatch(row -> row.contains("qdevice"));
+            terminal.types("G").shows("qdevice").types("q").endsWith(PROMPT);
         }
     }
 }

@@ -140,6 +140,21 @@ class VipSwitchoverTest {
     }
 
     @Test
+    void aRemovalOrReplacementThatCutsOffClientsIsRefused() {
+        restore("cross-region-tgw");
+        cutOffOtherRegions();
+        cluster.state().nodes().keySet().forEach(node -> cluster.submit(new Command.ConfirmVoters(node, 1, 1)));
+
+        for (var ran : List.of(
+                ark("node", "remove", "node-a", "--yes", "--no-wait"),
+                ark("node", "replace", "node-a", "node-d", "10.0.0.4", "--no-wait"))) {
+            assertThat(ran.code()).as(ran.err()).isEqualTo(Exit.REFUSED.code());
+            assertThat(ran.err()).containsIgnoringWhitespaces("would lose clients", "ark node standby node-a");
+        }
+        assertThat(cluster.state().reconfiguration().nodes()).isNull();
+    }
+
+    @Test
     void aMoveGoesOnWithAWarningIfThePathsAreUnknown() {
         restore("cross-region-tgw");
         cluster.topology = "{}";

@@ -88,8 +88,8 @@ final class CommandsPage {
                 `ark -f FILE` runs a script of commands, and `ark -f -` reads one from standard input. A script stops at the first exit
                 code other than 0, unless the line ends with `|| true`.
 
-                Without a command, `ark` starts an interactive shell. The shell has the filters `| grep TEXT` and `| head N`, and these
-                additional commands:
+                Without a command, `ark` starts an interactive shell. After a command, the shell and scripts accept the filters `| grep [-v] TEXT`,
+                `| head N`, `| tail N` and `| less`, and `> FILE` or `>> FILE`. The shell has these additional commands:
 
                 """);
         page.append(ReferencePage.header("command", "purpose"));

@@ -103,6 +103,11 @@ class DailyCommandsIT {
             completion bash                                 | 0  | __complete
             data status                                     | 0  | no kit has reported
             help vip                                        | 0  | repair
+            config show                                     | 0  | ark.node.name = node-c
+            config check -o json                            | 0  | "changed":[]
+            resource check web --node node-a                | 0  | web on node-a: HEALTHY
+            resource check web --node node-b                | 1  | web on node-b: FAILED
+            resource plan vip --node node-b                 | 10 | vip on node-b
             """)
     void readingChangesNothing(String line, int code, String part) {
         soon(line.replace("SCRIPTS", System.getProperty("ark.root") + "/scripts"), code, part);
@@ -210,5 +215,35 @@ class DailyCommandsIT {
                 .contains(Files.readAllLines(definition).stream()
                         .filter(line -> line.startsWith("resource ") || line.startsWith("ark resource "))
                         .toList());
+    }
+
+    @Test
+    @Order(7)
+    void aServiceIsCheckedOnAnotherNodeRestartedAndMoved() {
+        eventually(() -> assertThat(cluster.ask(C, "ark doctor --node node-b").text())
+                .contains("vip (cross-region-tgw) on node-b"));
+        eventually(() -> assertThat(cluster.ask(C, "ark resource preflight vip --node node-b")
+                        .text())
+                .startsWith("vip on node-b: "));
+        assertThat(cluster.ask(C, "ark status vip").text()).containsPattern("web +http-echo +ISP");
+
+        ark("resource restart web --yes", 0, "web is in service on node-a");
+        ark("resource move web --yes", 0, "web is in service on node-b");
+        assertThat(cluster.awaitService()).isEqualTo(B);
+    }
+
+    @Test
+    @Order(8)
+    void theWholeClusterIsStoppedAndStartedFromAnotherNode() {
+        ark("cluster maintenance on", 0);
+        assertThat(status()).contains("in maintenance: not checked");
+        ark("cluster maintenance off", 0);
+
+        ark("cluster stop --yes", 0, "all services are stopped");
+        assertThat(status())
+                .containsPattern("web +http-echo +OSU")
+                .containsIgnoringWhitespaces("Next: ark cluster start");
+        assertThat(cluster.ask(B, "ark cluster start").text()).contains("web is in service on node-a");
+        assertThat(cluster.awaitService()).isEqualTo(A);
     }
 }

@@ -48,6 +48,9 @@ class ServiceIT {
             Files.copy(Path.of(previous), directory.resolve("previous.deb"));
         }
         cluster.onAll("apt-get install -y /previous/previous.deb");
+        if (previous == null) {
+            assertThat(cluster.machines().run("node-a", "ark status").text()).contains("Next: ark init");
+        }
         cluster.on("node-a", InstalledCluster.commandsForThreeNodes());
         cluster.serve();
         cluster.watch(Duration.ofMillis(50), directory.resolve("answers"));
@@ -95,6 +98,37 @@ class ServiceIT {
     }
 
     @Test
+    void thePackageInstallsManualPagesAndCompletionAndAnyUserFindsArk() throws Exception {
+        // these machines do not unpack manual pages
+        assertThat(cluster.on("node-a", "dpkg-deb --contents /packages/generic-ark_*_amd64.deb | grep usr/share/man"))
+                .contains("man/man8/ark.8.gz", "man/man8/ark-resource.8.gz", "man/ja/man8/ark.8.gz");
+        assertThat(cluster.on("node-a", """
+                source /usr/share/bash-completion/completions/ark
+                COMP_LINE='ark resource create x --kit systemd:ss' COMP_POINT=99
+                _ark ark ss
+                echo "${COMPREPLY[@]}"
+                """)).contains("ssh.service");
+        assertThat(cluster.on("node-a", "cd /; runuser -u nobody -- env PATH=/usr/bin:/bin ark help"))
+                .contains("See the state");
+    }
+
+    @Test
+    void theShellSpeaksOfThisMachine() throws Exception {
+        assertThat(cluster.on("node-c", "ark config show"))
+                .contains("ark.node.name = node-c", "ark.scripts-dir = /var/lib/ark/scripts");
+        assertThat(cluster.on("node-c", "ark config check -o json || [ $? = 3 ]"))
+                .contains("\"file\":\"/etc/ark/ark.conf\"", "\"changed\":[]");
+        assertThat(cluster.machines().run("node-c", "ark move web node-c").text())
+                .contains("Did you mean: ark resource move web node-c?");
+        assertThat(cluster.on("node-c", "ark status web -o json || [ $? = 3 ]"))
+                .doesNotContainPattern("\"epoch\":\\d{10}");
+        var owner = cluster.client().awaitAnswer();
+        assertThat(cluster.onAll("ark resource check web --node " + owner).lines())
+                .filteredOn(line -> line.startsWith("web on " + owner + ": HEALTHY"))
+                .hasSize(3);
+    }
+
+    @Test
     void aRestartUnderLoadLeavesTheServiceRunning() throws Exception {
         assertUninterrupted("systemctl restart ark, all cores busy", owner -> {
             var before = process(owner, "AgentMain");
@@ -115,7 +149,10 @@ class ServiceIT {
 
     @Test
     void aStopMovesTheService() throws Exception {
-        assertMoves("systemctl stop ark", owner -> cluster.on(owner, "systemctl stop ark"));
+        assertMoves("systemctl stop ark", owner -> {
+            cluster.on(owner, "systemctl stop ark");
+            assertThat(cluster.machines().run(owner, "ark status").text()).contains("Next: systemctl start ark");
+        });
         cluster.onAll("systemctl start ark");
     }
 
@@ -197,8 +234,10 @@ class ServiceIT {
         cluster.awaitAllOnline();
 
         cluster.on(node, "apt-get purge -y generic-ark");
-        assertThat(cluster.on(
-                        node, "find /opt /etc /var/lib /run /usr/sbin -name ark -o -name ark.service 2>/dev/null || :"))
+        assertThat(
+                        cluster.on(
+                                node,
+                                "find /opt /etc /var/lib /run /usr/sbin /usr/bin /usr/share -name ark -o -name ark.service 2>/dev/null || :"))
                 .isBlank();
     }
 

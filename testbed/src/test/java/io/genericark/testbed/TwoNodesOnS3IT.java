@@ -69,7 +69,7 @@ class TwoNodesOnS3IT extends TwoNodeFailures {
                         "node-a is stopping", "node-b has the vote of the store", "node-a stopped cleanly");
         assertThat(cluster().words()).containsExactly("stop node-a", "start node-b");
         awaitAnswer(b(), "status", "quorum 2 of 3");
-        awaitAnswer(b(), "status", "node-a was stopped. Next: start ark agent on it");
+        awaitAnswer(b(), "status", "node-a was stopped. Next: systemctl start ark on that machine");
     }
 
     @Test

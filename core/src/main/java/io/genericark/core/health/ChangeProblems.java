@@ -101,7 +101,7 @@ public final class ChangeProblems {
                 node,
                 progress(state, change),
                 adds
-                        ? Message.of("start ark agent on {}; to undo it: ark node remove {}", node, node)
+                        ? Message.of("systemctl start ark on {}; to undo it: ark node remove {}", node, node)
                         : Message.of("ark events -f; to undo it: ark node add {}", node));
     }
 }

@@ -69,7 +69,7 @@ public final class ClusterProblems {
     private void node(ClusterNode node) {
         var id = node.id();
         var why = Message.of("ark why {}", id);
-        var start = Message.of("start ark agent on it");
+        var start = Message.of("systemctl start ark on that machine");
         switch (node.presence()) {
             case LOST -> found.add(FencingProblems.lost(state, id, cause(node)));
             case ABSENT -> {
@@ -138,7 +138,7 @@ public final class ClusterProblems {
 
     /** Only a warning: nothing has failed yet. */
     public static Problem preflight(Tag tag, NodeId node, Diagnostic found) {
-        var again = Message.of("ark doctor on {}", node);
+        var again = Message.of("ark doctor --node {}", node);
         var what = Message.of(
                 found.severity() == Severity.ERROR
                         ? "a restore of {} on {} would fail: {}"

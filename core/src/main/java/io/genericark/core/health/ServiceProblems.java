@@ -16,6 +16,8 @@ import io.genericark.core.rules.FailoverQuestions;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +149,10 @@ public final class ServiceProblems {
         if (FailoverQuestions.isOpen(state, hierarchy)) {
             return FailoverQuestions.next(hierarchy);
         }
+        if (state.nodes().values().stream()
+                .allMatch(node -> node.role() == NodeRole.WITNESS || node.mode() == NodeMode.STANDBY)) {
+            return Message.of("ark cluster start");
+        }
         return FailoverLimits.onRequest(state, hierarchy)
                 .map(to -> FailoverLimits.next(hierarchy, to))
                 .orElse(Message.of(
@@ -174,7 +180,7 @@ public final class ServiceProblems {
         }
         var status = state.statusOf(tag, owner);
         var note = Message.of(notes.getOrDefault(tag, status.note()));
-        var check = Message.of("ark resource check {}", tag);
+        var check = Message.of("ark resource check {} --node {}", tag, owner);
         switch (status.state()) {
             case ISU ->
                 found.add(Problem.warning(

@@ -32,12 +32,16 @@ public final class Candidates {
         return state.nodes().keySet().stream()
                 .filter(n -> !placement.failedOn().containsKey(n))
                 .filter(n -> obstacle(state, hierarchy, n) == null)
-                .min(Comparator.<NodeId>comparingInt(n -> suspicions(state, n))
-                        .thenComparing(
-                                n -> KitCompatibility.of(state, hierarchy, n).fit())
-                        .thenComparing(n -> ColocationConstraints.avoided(state, hierarchy, n)
-                                .isPresent())
-                        .thenComparing(byPriority(state, hierarchy)));
+                .min(bestFirst(state, hierarchy));
+    }
+
+    /** The order in which nodes that can take the hierarchy are chosen. */
+    public static Comparator<NodeId> bestFirst(ClusterState state, Hierarchy hierarchy) {
+        return Comparator.<NodeId>comparingInt(n -> suspicions(state, n))
+                .thenComparing(n -> KitCompatibility.of(state, hierarchy, n).fit())
+                .thenComparing(
+                        n -> ColocationConstraints.avoided(state, hierarchy, n).isPresent())
+                .thenComparing(byPriority(state, hierarchy));
     }
 
     /** Whether another node than its owner can take the hierarchy, and it has not failed there. */

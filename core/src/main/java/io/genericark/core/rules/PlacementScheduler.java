@@ -8,6 +8,7 @@ import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 public final class PlacementScheduler {
     /** Below this format level, a hierarchy that makes way for another moves whatever its own failover policy says. */
     private static final int OWN_POLICY_SINCE_LEVEL = 6;
+
+    /** Below this format level, an event announces the stop of a hierarchy of which nothing runs. */
+    private static final int QUIET_RELEASE_SINCE_LEVEL = 6;
 
     private PlacementScheduler() {}
 
@@ -165,7 +169,18 @@ public final class PlacementScheduler {
         if (!tx.keeps(Safeguard.RELEASE_BEFORE_MOVE)) {
             tx.placement(hierarchy, p -> p.out(why, tx.atMillis));
         }
-        tx.info(hierarchy.name(), "{} is being stopped: {}", hierarchy.name(), why);
+        if (tx.formatLevel < QUIET_RELEASE_SINCE_LEVEL || !wasStopped(tx.before, hierarchy)) {
+            tx.info(hierarchy.name(), "{} is being stopped: {}", hierarchy.name(), why);
+        }
+    }
+
+    /** Such as a stopped resource that is split off from a running hierarchy. Its owner still has to confirm the release. */
+    private static boolean wasStopped(ClusterState before, Hierarchy hierarchy) {
+        return !before.anyWanted(hierarchy)
+                && hierarchy.members().stream().allMatch(tag -> {
+                    var owner = before.placementOf(tag).owner();
+                    return owner != null && before.statusOf(tag, owner).state() == ResourceState.OSU;
+                });
     }
 
     private static void placeWhereWanted(ClusterTransaction tx, Hierarchy hierarchy) {

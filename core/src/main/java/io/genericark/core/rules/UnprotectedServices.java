@@ -61,7 +61,8 @@ public final class UnprotectedServices {
 
     /** What protects a service again. */
     public static Message next(NodeId node) {
-        return Message.of("start ark agent on {}; or, if that machine is off: ark node confirm-lost {}", node, node);
+        return Message.of(
+                "systemctl start ark on {}; or, if that machine is off: ark node confirm-lost {}", node, node);
     }
 
     static boolean stays(ClusterTransaction tx, Placement placement) {

@@ -43,10 +43,21 @@ public final class Hierarchies {
         return found;
     }
 
+    /** The wanted members that no other wanted member needs. Restoring them restores all that is wanted. */
+    public static List<Tag> wantedRoots(ClusterState state, Hierarchy hierarchy) {
+        return hierarchy.members().stream()
+                .filter(tag -> isWantedRoot(state, tag))
+                .toList();
+    }
+
+    private static boolean isWantedRoot(ClusterState state, Tag tag) {
+        return isWanted(state, tag) && parents(state, tag).stream().noneMatch(p -> isWanted(state, p));
+    }
+
     /** What people call it while it is in service: the first wanted member that no other wanted member needs. */
     public static Tag wantedName(ClusterState state, Hierarchy hierarchy) {
         for (var tag : hierarchy.members()) {
-            if (isWanted(state, tag) && parents(state, tag).stream().noneMatch(p -> isWanted(state, p))) {
+            if (isWantedRoot(state, tag)) {
                 return tag;
             }
         }

@@ -108,7 +108,7 @@ class ClusterProblemsTest {
     void aStandbyThatIsStoppedIsOneProblem() {
         serve(WEB, Map.of(A, 1, B, 2));
         apply(new Command.Leave(B, 1));
-        assertThat(problems()).containsExactly("b was stopped. Next: start ark agent on it");
+        assertThat(problems()).containsExactly("b was stopped. Next: systemctl start ark on that machine");
     }
 
     @Test
@@ -140,7 +140,7 @@ class ClusterProblemsTest {
         assertThat(ClusterProblems.of(state))
                 .extracting(Problem::diagnostic)
                 .containsExactly(Diagnostic.warning(
-                        "a restore of web on b would fail: the unit is masked", "", "ark doctor on b"));
+                        "a restore of web on b would fail: the unit is masked", "", "ark doctor --node b"));
     }
 
     @Test

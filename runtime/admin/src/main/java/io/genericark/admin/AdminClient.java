@@ -36,8 +36,8 @@ public final class AdminClient implements AutoCloseable {
             throw interrupted; // says nothing about the node
         } catch (IOException e) {
             throw new IOException(
-                    "no ark node answers on " + socket + " (" + e.getMessage()
-                            + "). Start one: ark agent --config FILE, or name its socket: --socket PATH",
+                    "no ark node answers on " + socket + " (" + e.getMessage() + "). "
+                            + NodeStart.OF_MACHINE.advice(socket),
                     e);
         }
     }

@@ -167,6 +167,9 @@ public sealed interface AdminReply {
         }
     }
 
+    /** The check is still running: repeat the request. */
+    record Pending() implements AdminReply {}
+
     /** @param examinations one for each resource of this node whose kit has a preflight */
     record Examined(List<Examination> examinations) implements AdminReply {
         public Examined {

@@ -86,6 +86,15 @@ public sealed interface AdminRequest {
     /** The problems of the last rehearsal of these resources are intended. Answered like {@link Rehearsals}. */
     record AcceptRehearsal(NodeId node, SortedSet<Tag> tags) implements ToNode {}
 
+    /**
+     * {@link Inspect} on any node. The first request with this id begins it, and each is answered with {@link AdminReply.Pending} until the
+     * result is there.
+     */
+    record InspectOn(NodeId node, String id, Tag tag, Inspection inspection) implements ToNode {}
+
+    /** {@link Examine} on any node, in the same way as {@link InspectOn}. */
+    record ExamineOn(NodeId node, String id, Scope scope) implements ToNode {}
+
     /** The kits that can be used on this node. */
     record Kits() implements AdminRequest {}
 

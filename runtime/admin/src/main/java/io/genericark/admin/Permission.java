@@ -54,6 +54,8 @@ enum Permission {
                     case AdminRequest.InstallKit r -> false;
                     case AdminRequest.Inspect r -> false;
                     case AdminRequest.Examine r -> false;
+                    case AdminRequest.InspectOn r -> false;
+                    case AdminRequest.ExamineOn r -> false;
                     case AdminRequest.ChangePlugin r -> false;
                     case AdminRequest.ChangePluginWith r -> false;
                     case AdminRequest.PluginStep r -> false;

@@ -14,6 +14,7 @@ import java.util.Optional;
  * The configuration of one node, checked and complete. Each component is documented in {@code reference.conf}.
  *
  * @param file where it was read from
+ * @param text all keys as HOCON, with the defaults and with absolute paths
  * @param programPlugins the kit jars that came with the program; empty when only those in {@code pluginsDir} are used
  */
 public record ArkConfig(
@@ -36,7 +37,8 @@ public record ArkConfig(
         Guard guard,
         Log log,
         Path alertsFile,
-        Metrics metrics) {
+        Metrics metrics,
+        String text) {
     public ArkConfig {
         nodes = List.copyOf(nodes);
         tcpRemote = List.copyOf(tcpRemote);

@@ -125,7 +125,8 @@ public final class ConfigFile {
                         values.optionalFile("ark.guard.watchdog")),
                 LogReader.read(values),
                 values.file("ark.alerts-file"),
-                MetricsReader.read(values));
+                MetricsReader.read(values),
+                values.asText());
     }
 
     private static List<Path> certificates(Values values, String path) {

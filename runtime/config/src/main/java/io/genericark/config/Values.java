@@ -7,8 +7,10 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,6 +20,8 @@ final class Values {
     private final ConfigObject written;
     private final Path baseDirectory;
     private final Findings findings;
+    /** What the reads have made of values that do not tell it themselves, as HOCON. */
+    private final Map<String, String> inEffect = new HashMap<>();
 
     /** Values of {@code config}; those that are also in {@code written} were set by the operator. */
     Values(Config config, ConfigObject written, Path baseDirectory, Findings findings) {
@@ -25,6 +29,11 @@ final class Values {
         this.written = written;
         this.baseDirectory = baseDirectory;
         this.findings = findings;
+    }
+
+    /** All keys with their values. Paths are absolute if they have been read. */
+    String asText() {
+        return ConfigText.of(config, inEffect);
     }
 
     Findings findings() {
@@ -48,6 +57,9 @@ final class Values {
     }
 
     long millis(String path, long byDefault) {
+        if (!isSet(path)) {
+            inEffect.put(path, "null  # " + byDefault + " ms");
+        }
         return isSet(path) ? read(path, at -> config.getDuration(at).toMillis(), byDefault) : byDefault;
     }
 
@@ -60,11 +72,13 @@ final class Values {
     }
 
     Path file(String path) {
-        return baseDirectory.resolve(text(path)).normalize();
+        var file = baseDirectory.resolve(text(path)).normalize();
+        inEffect.put(path, Hocon.text(file.toString()));
+        return file;
     }
 
     Optional<Path> optionalFile(String path) {
-        return optionalText(path).map(text -> baseDirectory.resolve(text).normalize());
+        return optionalText(path).map(_ -> file(path));
     }
 
     Path besideFile(String name) {

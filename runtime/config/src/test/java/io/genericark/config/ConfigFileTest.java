@@ -65,6 +65,23 @@ class ConfigFileTest {
     }
 
     @Test
+    void theTextHasEveryKeyAndReadsBackAsTheSameConfiguration() throws Exception {
+        ArkConfig config = ConfigFile.load(Files.writeString(file, GOOD + "ark.timing.lease = 4s"))
+                .config();
+
+        assertThat(config.text().lines())
+                .contains(
+                        "ark.cluster.name = demo",
+                        "ark.node.state-dir = "
+                                + Hocon.text(directory.resolve("state").toString()),
+                        "ark.timing.heartbeat = null  # 250 ms",
+                        "ark.timing.lease = \"4s\"",
+                        "  { address = \"10.0.0.1:7400\", name = node-a, paths = [\"10.0.0.1:7401\", \"10.1.0.1:7401\"] }");
+        assertThat(ConfigFile.load(Files.writeString(file, config.text())).config())
+                .isEqualTo(config);
+    }
+
+    @Test
     void jarsAreInstalledWithTheStateOfTheNodeAndNotIntoTheProgram() throws Exception {
         Path program = directory.resolve("opt/ark/plugins");
         assertThat(plugins(GOOD)).containsExactly(directory.resolve("state/plugins"), program);

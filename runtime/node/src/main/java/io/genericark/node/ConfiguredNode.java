@@ -70,7 +70,7 @@ public final class ConfiguredNode {
                 config.guard().clockJumpMillis(),
                 config.guard().logFile(),
                 config.file(),
-                config.toString(),
+                config.text(),
                 config.alertsFile(),
                 config.metrics(),
                 config.log());

@@ -10,6 +10,7 @@ import io.genericark.shell.command.cluster.ImportCommand;
 import io.genericark.shell.command.cluster.InitCommand;
 import io.genericark.shell.command.cluster.StoreCommand;
 import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.help.HelpText;
 import io.genericark.shell.command.history.AuditCommand;
 import io.genericark.shell.command.history.EventsCommand;
 import io.genericark.shell.command.history.HistoryCommand;
@@ -50,7 +51,10 @@ import picocli.CommandLine.ParseResult;
 
 /** The command grammar, ready to run. One-shot commands, scripts, the shell and the demo all use it. */
 public final class ArkCommandLine {
-    /** In the order of the help. */
+    /** The only section of picocli's help. */
+    private static final String HELP = "help";
+
+    /** In the order of the reference. */
     private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             DoctorCommand.class,
@@ -134,11 +138,10 @@ public final class ArkCommandLine {
         CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF); // it warns of a single quote in a value
         var root = new CommandLine(ark, new Factory(ark));
         commands.forEach(root::addSubcommand);
-        if (console.language() != Language.ENGLISH) {
-            new TranslatedHelp(console.language()).apply(root);
-        }
         return root.setOut(console.out())
                 .setErr(console.err())
+                .setHelpSectionKeys(List.of(HELP))
+                .setHelpSectionMap(Map.of(HELP, help -> new HelpText(console.page()).of(help.commandSpec())))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setAbbreviatedOptionsAllowed(false)
@@ -146,12 +149,12 @@ public final class ArkCommandLine {
                 .registerConverter(NodeId.class, NodeId::new)
                 .registerConverter(OperationId.class, OperationId::parse)
                 .registerConverter(Duration.class, Durations::parse)
-                .setParameterExceptionHandler((e, args) -> explain(console, e))
+                .setParameterExceptionHandler((e, args) -> explain(console, e, List.of(args)))
                 .setExecutionExceptionHandler((e, cmd, parsed) -> explain(console, e, parsed));
     }
 
-    private static int explain(Console console, ParameterException e) {
-        var problem = UsageProblem.of(e);
+    private static int explain(Console console, ParameterException e, List<String> words) {
+        var problem = UsageProblem.of(e, words);
         console.err().println("ark: " + console.language().text(problem.text()));
         console.err().println(console.language().text(problem.advice()));
         console.err().flush();
@@ -184,6 +187,9 @@ public final class ArkCommandLine {
                     constructor.trySetAccessible();
                     if (parameters.equals(List.of(Ark.class))) {
                         return type.cast(constructor.newInstance(ark));
+                    }
+                    if (parameters.equals(List.of(DefinitionFile.Grammar.class))) {
+                        return type.cast(constructor.newInstance(grammar));
                     }
                     if (parameters.equals(List.of(Ark.class, DefinitionFile.Grammar.class))) {
                         return type.cast(constructor.newInstance(ark, grammar));

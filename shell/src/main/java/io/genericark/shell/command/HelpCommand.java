@@ -2,12 +2,12 @@ package io.genericark.shell.command;
 
 import io.genericark.core.Message;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.help.HelpText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,7 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "help", description = "Lists all commands, or shows help for one.")
+@Command(
+        name = "help",
+        description = "Lists the commands, or shows help for one. Other topics: all, shell, pcs, crm, lkcli.")
 final class HelpCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", arity = "0..*")
     private List<String> path = new ArrayList<>();
@@ -26,20 +28,28 @@ final class HelpCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var command = Objects.requireNonNull(spec).root().commandLine();
-        var ofShell = path.size() == 1 ? ShellCommand.of(path.getFirst()) : Optional.<ShellCommand>empty();
-        if (ofShell.isPresent()) {
-            ark().console().out().print(ofShell.get().help());
+        var name = path.size() == 1 ? path.getFirst() : "";
+        var root = command.getCommandSpec();
+        var topic = ShellCommand.of(name)
+                .map(ShellCommand::help)
+                .or(() -> new HelpText(ark().console().page()).topic(root, name));
+        if (topic.isPresent()) {
+            ark().console().out().print(topic.get());
             ark().console().out().flush();
             return Exit.OK.code();
         }
-        for (var name : path) {
-            var next = command.getSubcommands().get(name);
+        if (HelpText.PROGRAMS.contains(name)) {
+            throw new CommandFailure(
+                    Exit.NOT_FOUND, Message.of("{} is another program. Next: ark {} --help", name, name));
+        }
+        for (var word : path) {
+            var next = command.getSubcommands().get(word);
             if (next == null) {
                 throw new CommandFailure(
                         Exit.NOT_FOUND,
                         Message.of(
                                 "there is no command '{}' in {}. Next: ark help",
-                                name,
+                                word,
                                 command.getCommandSpec().qualifiedName()));
             }
             command = next;

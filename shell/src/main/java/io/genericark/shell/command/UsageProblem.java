@@ -1,18 +1,18 @@
 package io.genericark.shell.command;
 
 import io.genericark.core.Message;
+import io.genericark.shell.command.help.CommandHelp;
+import io.genericark.shell.command.help.Suggestions;
+import io.genericark.shell.render.Language;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -23,7 +23,33 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * @param advice a line that says what to type instead
  */
 record UsageProblem(Message text, Message advice) {
-    static UsageProblem of(ParameterException e) {
+    static UsageProblem of(ParameterException e, List<String> words) {
+        var problem = of(e);
+        var ours = e instanceof UnmatchedArgumentException
+                ? Suggestions.forOtherTool(withoutGeneralOptions(words))
+                : List.<String>of();
+        return ours.isEmpty() ? problem : new UsageProblem(problem.text(), didYouMean(ours));
+    }
+
+    /** Each of the options that may come before the command has a value. */
+    private static List<String> withoutGeneralOptions(List<String> words) {
+        var at = 0;
+        while (at < words.size() && words.get(at).startsWith("-")) {
+            at += words.get(at).contains("=") ? 1 : 2;
+        }
+        return words.subList(Math.min(at, words.size()), words.size());
+    }
+
+    private static Message didYouMean(List<String> commands) {
+        return Message.of(
+                "Did you mean: {}?",
+                commands.stream()
+                        .map(each -> Message.of(each))
+                        .reduce((one, other) -> Message.of("{} or {}", one, other))
+                        .orElseThrow());
+    }
+
+    private static UsageProblem of(ParameterException e) {
         var command = e.getCommandLine().getCommandSpec();
         var usage = Message.of("Next: {}", usage(command));
         if (e instanceof UnmatchedArgumentException unmatched
@@ -63,11 +89,12 @@ record UsageProblem(Message text, Message advice) {
 
     private static UsageProblem unmatched(UnmatchedArgumentException e, CommandSpec command) {
         var word = e.getUnmatched().getFirst();
-        var near = e.getSuggestions();
         if (e.isUnknownOption()) {
             return new UsageProblem(
                     Message.of("{} has no option {}", command.qualifiedName(), word),
-                    near.isEmpty() ? help(command) : Message.of("Did you mean: {}?", String.join(" or ", near)));
+                    Suggestions.forOption(command, word)
+                            .map(near -> didYouMean(List.of(near)))
+                            .orElse(help(command)));
         }
         if (command.subcommands().isEmpty()) {
             return new UsageProblem(
@@ -80,9 +107,9 @@ record UsageProblem(Message text, Message advice) {
         }
         return new UsageProblem(
                 Message.of("there is no command '{}' in {}", word, command.qualifiedName()),
-                near.isEmpty()
-                        ? help(command)
-                        : Message.of("Did you mean: {} {}?", command.qualifiedName(), near.getFirst()));
+                Suggestions.forCommand(command, word)
+                        .map(near -> didYouMean(List.of(near)))
+                        .orElse(help(command)));
     }
 
     private static Message value(ParameterException e, ArgSpec argument, String given) {
@@ -117,24 +144,9 @@ record UsageProblem(Message text, Message advice) {
 
     /** How to write the command: its arguments, and the options that it needs. */
     private static String usage(CommandSpec command) {
-        if (!command.subcommands().isEmpty()) {
-            return command.qualifiedName() + " --help";
-        }
-        return Stream.of(
-                        List.of(command.qualifiedName()),
-                        command.positionalParameters().stream()
-                                .map(UsageProblem::optionally)
-                                .toList(),
-                        command.options().stream()
-                                .filter(OptionSpec::required)
-                                .map(UsageProblem::label)
-                                .toList())
-                .flatMap(List::stream)
-                .collect(Collectors.joining(" "));
-    }
-
-    private static String optionally(PositionalParamSpec argument) {
-        return argument.arity().min() == 0 ? "[" + argument.paramLabel() + "]" : argument.paramLabel();
+        return command.subcommands().isEmpty()
+                ? new CommandHelp(command, Language.ENGLISH).synopsis()
+                : command.qualifiedName() + " --help";
     }
 
     private static String label(ArgSpec argument) {

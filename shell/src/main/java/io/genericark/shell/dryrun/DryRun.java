@@ -84,7 +84,7 @@ public final class DryRun {
      * Carries out releases and the removal of a node, until every hierarchy has its final owner. Restores nothing and notes no action, which
      * makes it much cheaper than {@link #carryOut}.
      */
-    DryRun finishMoves() {
+    public DryRun finishMoves() {
         finishReleases();
         var change = state.reconfiguration().nodes();
         var removing = change == null ? null : change.removing();

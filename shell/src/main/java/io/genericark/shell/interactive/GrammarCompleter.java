@@ -2,6 +2,10 @@ package io.genericark.shell.interactive;
 
 import io.genericark.shell.command.ArkCommandLine;
 import io.genericark.shell.command.ShellCommand;
+import io.genericark.shell.command.completion.DescribedNames;
+import io.genericark.shell.command.help.CommandHelp;
+import io.genericark.shell.render.Language;
+import io.genericark.shell.render.Printable;
 import io.genericark.shell.session.Console;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jline.reader.Candidate;
@@ -31,23 +36,31 @@ final class GrammarCompleter implements Completer {
 
     private static final List<Candidate> FILTERS = List.of(
             candidate(Filter.GREP, "Shows only lines that contain a text.", 0),
-            candidate(Filter.HEAD, "Shows only the first lines.", 0));
+            candidate(Filter.HEAD, "Shows only the first lines.", 0),
+            candidate(Filter.TAIL, "Shows only the last lines.", 0),
+            candidate(Filter.LESS, "Shows one screen at a time.", 0));
 
     /** Shown last. */
     private static final Set<String> DANGEROUS = Set.of("--force", "--yes");
 
     private final Console console;
     private final Map<String, String> environment;
+    private final Language language;
 
     GrammarCompleter(Console console, Map<String, String> environment) {
         this.console = console;
         this.environment = environment;
+        language = Language.of(environment);
     }
 
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         var before = line.words().subList(0, line.wordIndex());
         var typed = line.word().substring(0, line.wordCursor());
+        if (!before.isEmpty() && before.getLast().matches(">>?")) {
+            candidates.addAll(files(typed));
+            return;
+        }
         var pipe = before.lastIndexOf(Pipes.MARK);
         if (pipe >= 0) {
             if (pipe == before.size() - 1) {
@@ -58,21 +71,35 @@ final class GrammarCompleter implements Completer {
         if (before.isEmpty()) {
             candidates.addAll(OWN);
         }
-        candidates.addAll(ofGrammar(LineRunner.command(before), typed));
+        candidates.addAll(ofGrammar(LineRunner.command(before), typed, GrammarCompleter::files));
     }
 
-    /** The candidates for a word that begins with {@code typed}. */
-    List<Candidate> ofGrammar(List<String> before, String typed) {
+    private static List<Candidate> files(String typed) {
+        return FileNames.of(typed).stream()
+                .map(name -> candidate(name, null, 0))
+                .toList();
+    }
+
+    /**
+     * The candidates for a word that begins with {@code typed}.
+     *
+     * @param files gives them if the word is the name of a file
+     */
+    List<Candidate> ofGrammar(List<String> before, String typed, Function<String, List<Candidate>> files) {
         var words = new ArrayList<>(before);
         words.add(typed);
         var root = ArkCommandLine.completing(console, environment, words).getCommandSpec();
         var position = LinePosition.after(root, before);
+        var next = position.open().map(ArgSpec.class::cast).or(position::next);
+        if (next.filter(FileNames::areFor).isPresent() && !typed.startsWith("-")) {
+            return files.apply(typed);
+        }
         return all(position, typed)
                 .filter(candidate -> candidate.value().startsWith(typed))
                 .toList();
     }
 
-    private static Stream<Candidate> all(LinePosition position, String typed) {
+    private Stream<Candidate> all(LinePosition position, String typed) {
         if (position.open().isPresent()) {
             return values(position.open().get(), typed);
         }
@@ -86,17 +113,18 @@ final class GrammarCompleter implements Completer {
         return names.isEmpty() && typed.isEmpty() ? options(position.expected()) : names.stream();
     }
 
-    private static Stream<Candidate> commands(CommandSpec command) {
+    private Stream<Candidate> commands(CommandSpec command) {
         return command.subcommands().entrySet().stream()
                 .map(each -> candidate(
-                        each.getKey(),
-                        first(each.getValue().getCommandSpec().usageMessage().description()),
-                        0));
+                        each.getKey(), new CommandHelp(each.getValue().getCommandSpec(), language).summary(), 0));
     }
 
-    private static Stream<Candidate> options(List<OptionSpec> options) {
+    private Stream<Candidate> options(List<OptionSpec> options) {
         return options.stream()
-                .map(option -> candidate(option.longestName(), first(option.description()), rank(option)));
+                .map(option -> candidate(
+                        option.longestName(),
+                        new CommandHelp(option.command(), language).meaning(option),
+                        rank(option)));
     }
 
     /** Those of the command itself first. */
@@ -112,6 +140,9 @@ final class GrammarCompleter implements Completer {
         if (values == null) {
             return Stream.of();
         }
+        if (values instanceof DescribedNames names) {
+            return names.described().entrySet().stream().map(each -> candidate(each.getKey(), each.getValue(), 0));
+        }
         // of several values in one word, the last one is completed
         var done = argument.splitRegex().equals(",") ? typed.substring(0, typed.lastIndexOf(',') + 1) : "";
         return StreamSupport.stream(values.spliterator(), false)
@@ -119,13 +150,10 @@ final class GrammarCompleter implements Completer {
                 .map(value -> candidate(done + value, null, 0));
     }
 
-    private static @Nullable String first(String[] lines) {
-        return lines.length == 0 ? null : lines[0];
-    }
-
-    /** After {@code =} and {@code :} the same word continues. */
+    /** After {@code =}, {@code :} and {@code /} the same word continues. */
     private static Candidate candidate(String word, @Nullable String description, int rank) {
-        var complete = !word.endsWith("=") && !word.endsWith(":");
-        return new Candidate(word, word, null, description, null, null, complete, rank);
+        var complete = !word.endsWith("=") && !word.endsWith(":") && !word.endsWith("/");
+        var shown = description == null || description.isEmpty() ? null : Printable.of(description);
+        return new Candidate(word, word, null, shown, null, null, complete, rank);
     }
 }

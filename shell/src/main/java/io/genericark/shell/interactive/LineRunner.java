@@ -13,7 +13,9 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /** Runs command lines of a script or of the shell. For one thread. */
@@ -26,8 +28,15 @@ public final class LineRunner {
 
     private final Console console;
     private final Map<String, String> environment;
+    private final Consumer<List<String>> pager;
 
+    /** Without a pager: {@code | less} prints everything. */
     public LineRunner(Console console, Map<String, String> environment) {
+        this(console, environment, lines -> lines.forEach(console.out()::println));
+    }
+
+    LineRunner(Console console, Map<String, String> environment, Consumer<List<String>> pager) {
+        this.pager = pager;
         this.console = console;
         this.environment = environment;
     }
@@ -69,8 +78,10 @@ public final class LineRunner {
         }
         List<List<String>> parts;
         List<Filter> filters;
+        Optional<Redirection> redirection;
         try {
-            parts = Pipes.split(Words.of(line));
+            redirection = Redirection.of(text);
+            parts = Pipes.split(Words.of(redirection.map(Redirection::command).orElse(line)));
             filters = parts.stream().skip(1).map(Filter::of).toList();
         } catch (IllegalArgumentException e) {
             console.err().println("ark: " + e.getMessage());
@@ -78,9 +89,15 @@ public final class LineRunner {
             return Exit.USAGE.code();
         }
         var command = parts.getFirst();
-        return command.getFirst().equals(ShellCommand.WATCH.word())
-                ? watch(command.subList(1, command.size()), filters)
-                : execute(command, filters);
+        if (!command.getFirst().equals(ShellCommand.WATCH.word())) {
+            return redirection.isPresent() ? write(command, filters, redirection.get()) : execute(command, filters);
+        }
+        if (redirection.isPresent() || filters.contains(new Filter.Less())) {
+            console.err().println("ark: watch redraws the screen, so it works with neither '>' nor '| less'");
+            console.err().flush();
+            return Exit.USAGE.code();
+        }
+        return watch(command.subList(1, command.size()), filters);
     }
 
     /** The part of a line that belongs to the grammar. */
@@ -117,15 +134,44 @@ public final class LineRunner {
         if (filters.isEmpty()) {
             return execute(command, console);
         }
+        var output = filtered(command, filters);
+        if (filters.getLast() instanceof Filter.Less) {
+            pager.accept(output.lines());
+        } else {
+            output.lines().forEach(console.out()::println);
+        }
+        console.out().flush();
+        return output.code();
+    }
+
+    /** A command that fails without output leaves the file as it is: it may be the last good export. */
+    private int write(List<String> command, List<Filter> filters, Redirection redirection) {
+        var output = filtered(command, filters);
+        try {
+            if (output.code() == Exit.OK.code() || !output.lines().isEmpty()) {
+                redirection.write(output.lines());
+            }
+            return output.code();
+        } catch (IOException e) {
+            console.err()
+                    .println(
+                            "ark: the command has run, but its output cannot be written to " + redirection.file()
+                                    + ". Next: check that the directory exists, that you may write there, and that it has space");
+            console.err().flush();
+            return Exit.FAILED.code();
+        }
+    }
+
+    private record Output(int code, List<String> lines) {}
+
+    private Output filtered(List<String> command, List<Filter> filters) {
         var text = new StringWriter();
         var code = execute(command, console.withOut(new PrintWriter(text)));
         var lines = text.toString().lines().toList();
         for (var filter : filters) {
             lines = filter.apply(lines);
         }
-        lines.forEach(console.out()::println);
-        console.out().flush();
-        return code;
+        return new Output(code, lines);
     }
 
     private int execute(List<String> command, Console to) {

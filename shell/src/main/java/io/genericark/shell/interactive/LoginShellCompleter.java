@@ -23,7 +23,7 @@ public final class LoginShellCompleter {
 
     private LoginShellCompleter() {}
 
-    /** A line for each candidate, in the order to show: the word, and after a tab its description, if it has one. */
+    /** A line for each candidate, in the order to show: the word, and after a tab its description, if it has one. None for a file: the login shell completes those. */
     public static List<String> candidates(Console console, Map<String, String> environment, String line) {
         var parsed = Words.parser().parse(line, line.length(), Parser.ParseContext.COMPLETE);
         if (parsed.wordIndex() < 1) {
@@ -35,7 +35,7 @@ public final class LoginShellCompleter {
             return List.of();
         }
         var ofGrammar = new GrammarCompleter(console, environment)
-                .ofGrammar(before, typed).stream()
+                .ofGrammar(before, typed, _ -> List.of()).stream()
                         .filter(candidate -> PLAIN.matcher(candidate.value()).matches())
                         .sorted()
                         .map(LoginShellCompleter::line);

@@ -8,10 +8,18 @@ import io.genericark.shell.render.Paint;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
+import java.io.ByteArrayInputStream;
+import java.io.IOError;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jline.builtins.Less;
+import org.jline.builtins.Source;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -37,7 +45,7 @@ public final class Shell {
         this.terminal = terminal;
         console = new Console(
                 terminal.writer(), terminal.writer(), () -> page(terminal, environment), this::ask, Time.SYSTEM);
-        runner = new LineRunner(console, environment);
+        runner = new LineRunner(console, environment, this::pageThrough);
         prompt = new Prompt(console, environment);
         reader = LineReaderBuilder.builder()
                 .appName("ark")
@@ -148,7 +156,27 @@ public final class Shell {
             return Optional.of(asker.readLine(question));
         } catch (UserInterruptException | EndOfFileException no) {
             endLineOfDumb();
-            return Optional.of("");
+            return Optional.empty();
+        }
+    }
+
+    /** JLine's own pager, so that no other program has to share the terminal. */
+    private void pageThrough(List<String> lines) {
+        if (isDumb(terminal) || lines.size() < terminal.getHeight()) {
+            lines.forEach(console.out()::println);
+            return;
+        }
+        var text = new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+        try {
+            new Less(terminal, Path.of("")).run(new Source.InputStreamSource(text, true, "q leaves, / searches"));
+        } catch (InterruptedException ctrlC) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | IOError e) {
+            if (!(e.getCause() instanceof InterruptedIOException)) { // that is Ctrl-C, too
+                console.err()
+                        .println("ark: the pager failed: " + e.getMessage()
+                                + ". Next: repeat the command without '| less'");
+            }
         }
     }
 }

@@ -3,16 +3,28 @@ package io.genericark.shell.render;
 import static io.genericark.shell.render.Table.cell;
 
 import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 
 /** The last reported state of each resource on every node, not only on its owner. */
 public final class PlacesText {
     private final ClusterSnapshot snapshot;
     private final Page page;
+    private final List<Resource> resources;
 
     public PlacesText(ClusterSnapshot snapshot, Page page) {
+        this(snapshot, page, snapshot.state().resources().keySet());
+    }
+
+    /** Of these resources only. */
+    public PlacesText(ClusterSnapshot snapshot, Page page, Collection<Tag> tags) {
+        resources = snapshot.state().resources().values().stream()
+                .filter(each -> tags.contains(each.tag()))
+                .toList();
         this.snapshot = snapshot;
         this.page = page;
     }
@@ -21,7 +33,7 @@ public final class PlacesText {
     public String byNode() {
         var table = new Table("NODE", "RESOURCE", "STATE", "PRIORITY", "NOTE");
         for (var node : snapshot.state().nodes().keySet()) {
-            for (var resource : snapshot.state().resources().values()) {
+            for (var resource : resources) {
                 var priority = resource.priorities().get(node);
                 if (priority != null) {
                     table.row(
@@ -43,7 +55,7 @@ public final class PlacesText {
         headings.add("RESOURCE");
         nodes.forEach(n -> headings.add(n.value()));
         var table = new Table(headings.toArray(String[]::new));
-        for (var resource : snapshot.state().resources().values()) {
+        for (var resource : resources) {
             var row = new ArrayList<Table.Cell>();
             row.add(cell(resource.tag().value()));
             for (var node : nodes) {

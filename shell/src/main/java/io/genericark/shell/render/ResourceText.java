@@ -1,5 +1,6 @@
 package io.genericark.shell.render;
 
+import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.core.DurationText;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.replication.ReplicationPolicy;
@@ -9,20 +10,28 @@ import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** One resource in full, as {@code name value} lines. */
 public final class ResourceText {
+    private static final int NAME_COLUMNS = 18;
+
+    private final Page layout;
     private final StringBuilder text = new StringBuilder();
 
-    private ResourceText() {}
+    private ResourceText(Page layout) {
+        this.layout = layout;
+    }
 
-    public static String of(ClusterSnapshot snapshot, Resource resource) {
-        var page = new ResourceText();
+    /** @param known the parameters of its kit, for their defaults */
+    public static String of(ClusterSnapshot snapshot, Resource resource, List<Parameter> known, Page layout) {
+        var page = new ResourceText(layout);
         page.definition(resource);
-        page.parameters(snapshot, resource);
+        page.parameters(snapshot, resource, known);
         page.surroundings(snapshot, resource);
         page.states(snapshot, resource);
         page.policy(resource);
@@ -41,8 +50,12 @@ public final class ResourceText {
     }
 
     /** The configured parameters, and those that a running resource was restored with. */
-    private void parameters(ClusterSnapshot snapshot, Resource resource) {
-        resource.parameters().forEach((name, value) -> line("parameter " + name, value));
+    private void parameters(ClusterSnapshot snapshot, Resource resource, List<Parameter> known) {
+        var values = new TreeMap<>(resource.parameters());
+        known.stream()
+                .filter(each -> !each.defaultText().isEmpty())
+                .forEach(each -> values.putIfAbsent(each.name(), each.defaultText() + " (default)"));
+        values.forEach((name, value) -> line("parameter " + name, value));
         resource.nodeParameters()
                 .forEach((node, own) -> own.forEach((name, value) -> line("parameter " + name + " on " + node, value)));
         var placement = snapshot.state().placementOf(resource.tag());
@@ -125,7 +138,9 @@ public final class ResourceText {
         var policy = snapshot.state().policies().rules().failoverOf(resource.tag());
         var own = policy.failover();
         var inForce = FailoverLimits.of(snapshot.state(), hierarchy);
-        line("failover", own == inForce ? own : own + "; " + inForce + " applies, the strictest of its hierarchy");
+        line(
+                "failover",
+                own == inForce ? own : word(own) + "; " + word(inForce) + " applies, the strictest of its hierarchy");
         if (inForce == Failover.ASK) {
             var asking = FailoverLimits.policy(snapshot.state(), hierarchy);
             line(
@@ -172,7 +187,14 @@ public final class ResourceText {
         return things.isEmpty() ? "-" : Names.of(things);
     }
 
+    /** As it is typed. */
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
     private void line(String name, Object value) {
-        text.append(String.format(Locale.ROOT, "%-18s  %s%n", name, value));
+        var label = name + " ".repeat(Math.max(0, NAME_COLUMNS - name.length()) + 2);
+        var shown = value instanceof Enum<?> constant ? word(constant) : value.toString();
+        text.append(label).append(layout.painted(Paint.Tone.PLAIN, shown, label.length()));
     }
 }

@@ -28,7 +28,7 @@ public record Console(
         /** No terminal. */
         Person NOBODY = question -> Optional.empty();
 
-        /** The answer; empty without a terminal. */
+        /** The answer; empty without a terminal, and after Ctrl-C or Ctrl-D. */
         Optional<String> ask(String question);
 
         static Person answering(UnaryOperator<String> answer) {
@@ -57,9 +57,11 @@ public record Console(
 
     /** True if the answer is yes; fails without a terminal. */
     public boolean confirms(String question) {
-        var answer = person.ask(language.text(question) + " [y/N] ")
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.USAGE, "this needs confirmation, and there is no terminal to ask on; pass --yes"));
+        if (!canAsk()) {
+            throw new CommandFailure(
+                    Exit.USAGE, "this needs confirmation, and there is no terminal to ask on; pass --yes");
+        }
+        var answer = person.ask(language.text(question) + " [y/N] ").orElse("");
         return answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes");
     }
 }

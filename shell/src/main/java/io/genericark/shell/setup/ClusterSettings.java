@@ -3,6 +3,7 @@ package io.genericark.shell.setup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.genericark.config.Hocon;
 import io.genericark.core.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;

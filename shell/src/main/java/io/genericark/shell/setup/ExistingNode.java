@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.genericark.config.ConfigFile;
+import io.genericark.config.Hocon;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.session.CommandFailure;

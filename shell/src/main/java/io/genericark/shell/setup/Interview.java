@@ -49,6 +49,21 @@ public final class Interview {
         }
     }
 
+    /** The cluster with a timing profile. A single node has no lease, and a store brings its own profile. */
+    public ClusterSettings timing(ClusterSettings cluster) {
+        if (cluster.nodes().size() < 2 || cluster.others().containsKey(ClusterSettings.PROFILE)) {
+            return cluster;
+        }
+        questions.say(
+                "The timing says how soon a silent node is declared lost. default: one site or region; wan: several"
+                        + " regions, or busy machines; fast: idle machines in one rack.");
+        return until("Timing", "default", text -> switch (text) {
+            case "default" -> cluster;
+            case "wan", "fast" -> cluster.with(ClusterSettings.PROFILE, text);
+            default -> throw new IllegalArgumentException("'" + text + "' is not default, wan or fast");
+        });
+    }
+
     private static ClusterSettings with(ClusterSettings known, String text, NodeEntry self, Ports ports) {
         var isWitness = text.endsWith(WITNESS);
         var entry = NodeEntry.parse(

@@ -1,6 +1,7 @@
 package io.genericark.shell.setup;
 
 import com.typesafe.config.Config;
+import io.genericark.config.Hocon;
 import io.genericark.config.HostPort;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.NodeRole;

@@ -1,5 +1,6 @@
 package io.genericark.shell.setup;
 
+import io.genericark.config.Hocon;
 import io.genericark.keys.KeyFileText;
 import io.genericark.shell.setup.NewFiles.NewFile;
 import io.genericark.shell.setup.NewFiles.Readers;

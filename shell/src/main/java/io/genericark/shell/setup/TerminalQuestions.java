@@ -1,5 +1,8 @@
 package io.genericark.shell.setup;
 
+import io.genericark.shell.render.Branches;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.render.Paint;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
@@ -51,7 +54,8 @@ public final class TerminalQuestions implements Questions, AutoCloseable {
 
     @Override
     public void say(String text) {
-        terminal.writer().println(text);
+        var page = new Page(terminal.getWidth() > 0 ? terminal.getWidth() : Page.UNLIMITED, Paint.NONE, Branches.ASCII);
+        terminal.writer().print(page.painted(Paint.Tone.PLAIN, text, 0));
         terminal.flush();
     }
 

@@ -39,8 +39,9 @@ public record OperationView(OperationRow operation, List<Step> steps, int stepsL
     }
 
     private static Step step(ClusterEvent event, long from) {
+        var after = event.atMillis() - from;
         return new Step(
-                event.atMillis() - from,
+                after < 0 && after > -NOTICED_MILLIS ? 0 : after,
                 event.index(),
                 event.atMillis(),
                 event.severity(),

@@ -8,10 +8,14 @@ import io.genericark.core.health.KitProblems;
 import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -45,6 +49,18 @@ public sealed interface Progress {
         }
     }
 
+    /** Until each of these is done or has failed. The result has a line for each. */
+    static Progress all(List<Progress> parts) {
+        var going = parts.stream().filter(Going.class::isInstance).findFirst();
+        if (going.isPresent()) {
+            return going.get();
+        }
+        var lines = new Message(
+                String.join("\n", Collections.nCopies(parts.size(), "{}")),
+                parts.stream().map(Progress::message).toList());
+        return parts.stream().anyMatch(Failed.class::isInstance) ? new Failed(lines) : new Done(lines);
+    }
+
     /** Until the resource and what it needs are in service, on a given node or on any. */
     static Progress toService(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on) {
         var state = snapshot.state();
@@ -62,14 +78,9 @@ public sealed interface Progress {
                 var waiting = FencingProblems.waiting(snapshot.view(), Hierarchies.of(state, tag));
                 yield waiting.isPresent()
                         ? new Going(waiting.get().message())
-                        : new Failed(Message.of(
-                                "{} is not in service on any node: {}{}. Next: ark why {}",
-                                tag,
-                                placement.cause(),
-                                placement.failedOn().isEmpty()
-                                        ? ""
-                                        : Message.of("; it failed on {}", placement.failedOn()),
-                                tag));
+                        : new Failed(ProblemRow.advised(
+                                Message.of("{} is not in service on any node: {}", tag, whyOut(placement)),
+                                Message.of("ark why {}", tag)));
             }
             case RELEASING -> {
                 var blocked =
@@ -82,6 +93,23 @@ public sealed interface Progress {
                 new Failed(ServiceProblems.unprotected(snapshot.view(), name).message());
             case PLACED -> placed(snapshot, tag, on, members);
         };
+    }
+
+    /** Each reason once: the cause repeats that of the last failure. */
+    private static Message whyOut(Placement placement) {
+        var nodesByReason = new LinkedHashMap<Message, List<NodeId>>();
+        placement
+                .failedOn()
+                .forEach((node, why) -> nodesByReason
+                        .computeIfAbsent(why, _ -> new ArrayList<>())
+                        .add(node));
+        var reasons = new ArrayList<Message>();
+        if (nodesByReason.keySet().stream()
+                .noneMatch(why -> placement.cause().text().contains(why.text()))) {
+            reasons.add(placement.cause());
+        }
+        nodesByReason.forEach((why, nodes) -> reasons.add(Message.of("{}: {}", Names.of(nodes), why)));
+        return Message.joined(reasons);
     }
 
     private static Progress placed(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId on, SortedSet<Tag> members) {

@@ -4,11 +4,14 @@ import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The whole cluster on one page.
@@ -82,6 +85,34 @@ public record StatusView(
                         .map(ProblemRow::of)
                         .toList(),
                 DataView.replicated(state));
+    }
+
+    /** Without the other hierarchies and their problems. Those of nodes stay: they concern every service. */
+    public StatusView only(Hierarchy hierarchy) {
+        var members = hierarchy.members().stream().map(Tag::value).toList();
+        var others = resources.stream().map(ResourceRow::tag).collect(Collectors.toCollection(TreeSet::new));
+        members.forEach(others::remove);
+        nodes.forEach(row -> others.remove(row.node()));
+        var own =
+                problems.stream().filter(row -> !others.contains(row.subject())).toList();
+        return new StatusView(
+                cluster,
+                node,
+                health == Health.DEGRADED && own.isEmpty() ? Health.OK : health,
+                quorum,
+                epoch,
+                index,
+                nodes,
+                hierarchies.stream().filter(row -> members.contains(row.name())).toList(),
+                resources.stream().filter(row -> members.contains(row.tag())).toList(),
+                own,
+                store,
+                upgrade,
+                fencing,
+                notes,
+                copies.stream()
+                        .filter(copy -> hierarchy.members().contains(copy.tag()))
+                        .toList());
     }
 
     private static List<ProblemRow> problems(ClusterSnapshot snapshot) {

@@ -5,7 +5,7 @@ _ark() {
   local -a whole open
   command ark __complete "${words[1,CURRENT-1]} $PREFIX" 2>/dev/null | while IFS=$'\t' read -r candidate description; do
     if [[ $candidate == *[=:] ]]; then
-      open+=("${candidate//:/\\:}")
+      open+=("${candidate//:/\\:}${description:+:$description}")
     else
       whole+=("${candidate//:/\\:}${description:+:$description}")
     fi

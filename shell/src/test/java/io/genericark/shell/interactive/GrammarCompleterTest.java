@@ -2,6 +2,7 @@ package io.genericark.shell.interactive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.AdminReply;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
@@ -12,7 +13,9 @@ import io.genericark.shell.session.Time;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -77,8 +80,9 @@ class GrammarCompleterTest {
             ignoreLeadingAndTrailingWhitespace = false,
             value = {
                 "switchover |web",
-                "switchover web |--to",
-                "switchover web --to node-|node-a node-b node-c",
+                "switchover web |node-a node-b",
+                "resource move web |node-a node-b",
+                "switchover web --to node-|node-a node-b",
                 "switchover web --to node-b --p|--plan",
                 "resource create db --kit |ec2-routetable ocf: systemd: web.sh",
                 "resource create db --kit ocf:|ocf:heartbeat:",
@@ -119,5 +123,53 @@ class GrammarCompleterTest {
         assertThat(offered("switchover "))
                 .singleElement()
                 .satisfies(candidate -> assertThat(candidate.complete()).isTrue());
+    }
+
+    @Test
+    void theOwnerIsNoTarget() throws IOException {
+        cluster.submit(new Command.Restore(new Tag("web"), FakeCluster.A));
+
+        assertThat(words("switchover web --to ")).containsExactly("node-b");
+    }
+
+    @Test
+    void parametersAndCommandsComeWithTheirHelp() throws IOException {
+        assertThat(offered("resource create db --kit web.sh "))
+                .extracting(Candidate::descr)
+                .containsExactly("text, default hello", "integer, required: where it listens");
+        assertThat(offered("supp"))
+                .singleElement()
+                .satisfies(candidate -> assertThat(candidate.descr()).endsWith("facts about this machine."));
+    }
+
+    @Test
+    void completesFilesAndStaysInDirectories() throws IOException {
+        Files.createFile(dir.resolve("cluster.ark"));
+        Files.createFile(dir.resolve(".hidden"));
+        Files.createDirectory(dir.resolve("clusters"));
+
+        for (var command : List.of("cluster apply ", "plugin install ", "alert --config ", "status > ")) {
+            assertThat(words(command + dir + "/cl")).containsExactly(dir + "/cluster.ark", dir + "/clusters/");
+        }
+        assertThat(offered("import " + dir + "/cl"))
+                .extracting(Candidate::complete)
+                .containsExactly(true, false);
+        assertThat(words("import " + dir + "/")).noneMatch(word -> word.endsWith(".hidden"));
+        assertThat(words("import " + dir + "/missing/")).isEmpty();
+    }
+
+    @Test
+    void completesTheUnitsThatAKitCanStart() throws IOException {
+        var systemctl = Files.writeString(dir.resolve("systemctl"), """
+                #!/bin/sh
+                printf '%s\\n' 'ark.service enabled enabled' 'getty@.service enabled enabled' 'nfs.service masked enabled' 'nginx.service disabled enabled'
+                """);
+        Files.setPosixFilePermissions(systemctl, PosixFilePermissions.fromString("rwx------"));
+        cluster.kits = new AdminReply.KitList(
+                List.of(),
+                List.of(),
+                List.of(new AdminReply.KitFamily("systemd", systemctl.toString(), "", List.of())));
+
+        assertThat(words("resource create db --kit systemd:")).containsExactly("systemd:nginx.service");
     }
 }

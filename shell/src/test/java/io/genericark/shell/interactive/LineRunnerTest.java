@@ -17,6 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LineRunnerTest {
     @TempDir
@@ -65,5 +68,40 @@ class LineRunnerTest {
     void anotherCommandAfterOrIsRefused() throws IOException {
         assertThat(script("status || version")).isEqualTo(Exit.USAGE.code());
         assertThat(err.toString()).contains("'||' can only be followed by true");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "grep -i NODE-B; node-b",
+                "grep -v -i node-b; node-a node-c",
+                "tail -n 1; node-c",
+                "head -2 | tail 1; node-b",
+                "less; node-a node-b node-c"
+            })
+    void filtersTakeTheirUsualOptions(String filter, String expected) throws IOException {
+        assertThat(script("node list -o name | " + filter)).isZero();
+        assertThat(out.toString().lines()).containsExactly(expected.split(" ", -1));
+    }
+
+    @Test
+    void outputGoesToAFileWhichAFailureLeavesAlone() throws IOException {
+        var file = dir.resolve("two words");
+
+        assertThat(script("node list -o name > '" + file + "'\nnode list -o name | head 1 >>'" + file + "'"))
+                .isZero();
+        assertThat(script("resource show nix > '" + file + "'")).isEqualTo(Exit.NOT_FOUND.code());
+
+        assertThat(file).hasContent("node-a\nnode-b\nnode-c\nnode-a\n");
+        assertThat(out.toString()).isEmpty();
+        assertThat(script("version > " + dir.resolve("missing/file"))).isEqualTo(Exit.FAILED.code());
+        assertThat(script("version >")).isEqualTo(Exit.USAGE.code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set a 'b > c'", "set a \"b > c\"", "set a b=>c", "set a \\> c", "set $'it\\'s > c'"})
+    void aQuotedSignIsPartOfAValue(String line) {
+        assertThat(Redirection.of(line)).isEmpty();
     }
 }

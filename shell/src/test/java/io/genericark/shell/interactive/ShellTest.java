@@ -62,11 +62,9 @@ class ShellTest {
         try (var shell = shell(Kind.FULL)) {
             shell.types("stat", TAB, ENTER).sees("Cluster demo");
             shell.types("resource tr", TAB, "w", TAB, ENTER).sees("web  ISP on node-a");
-            shell.types("switchover w", TAB, "--to n", TAB)
-                    .sees("node-a")
-                    .sees("node-b")
-                    .sees("node-c");
-            shell.types("b", TAB, "--plan", ENTER).sees("node-b restores web");
+            shell.types("why n", TAB).sees("node-a").sees("node-b").sees("node-c");
+            shell.types("c", TAB, ENTER).sees("witness");
+            shell.types("switchover w", TAB, "--to n", TAB, "--plan", ENTER).sees("node-b restores web");
         }
     }
 
@@ -191,6 +189,16 @@ class ShellTest {
         try (var shell = shell(Kind.DUMB)) {
             shell.types("resource tree", ENTER).sees("web  ISP on node-a");
             assertThat(shell.raw()).doesNotContain("\u001b");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void ctrlCEndsTheQuestionsOfResourceCreate(Kind kind) throws IOException {
+        Keyboard.assumeCtrlC(kind);
+        try (var shell = shell(kind)) {
+            shell.types("resource create", ENTER).sees("Kit: ").typesCtrlC();
+            shell.sees("nothing was done").sees(PROMPT);
         }
     }
 }

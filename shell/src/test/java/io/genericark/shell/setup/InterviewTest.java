@@ -106,4 +106,15 @@ class InterviewTest {
                     .hasMessageContaining("nothing was written");
         }
     }
+
+    @Test
+    void theTimingIsAskedForUnlessItIsDecidedAlready() {
+        var three = nodes(new Script(ENTER, ENTER, ENTER, "node-b=10.0.0.12", "node-c=10.0.0.13", ENTER));
+        var wan = new Interview(new Script("slow", "wan"), HERE, "node-a").timing(three);
+
+        assertThat(wan.text()).contains("ark.timing.profile = wan");
+        assertThat(new Interview(new Script(ENTER), HERE, "node-a").timing(three))
+                .isEqualTo(three);
+        assertThat(new Interview(new Script(), HERE, "node-a").timing(wan)).isEqualTo(wan);
+    }
 }

@@ -21,12 +21,22 @@ public record AdminWiring(
     public void open(HistoryRecorder history, DelayHistory delays) throws IOException {
         var settings = node.settings();
         var logs = new NodeLogs(settings, node.replicatedState(), delays);
-        var answers = new OwnAnswers(logs, checks.rehearsals(), monitoring::report, node.events()::post, kits.pushed(), kits.plugins());
+        var inspections = new NodeInspections(
+                node.self(), node.replicatedState(), monitoring.executor().kitHosts(), checks.preflights());
+        var answers = new OwnAnswers(
+                logs,
+                checks.rehearsals(),
+                monitoring::report,
+                node.events()::post,
+                kits.pushed(),
+                kits.plugins(),
+                inspections,
+                new BackgroundChecks(node.self(), Thread::startVirtualThread));
         var peers = new PeerRequests(node.self(), node::state, node.log()::ask, answers::answer);
         node.log().answerWith(peers::answer);
         kits.plugins().askPeersWith(peers::ask);
         node.open(AdminServer.start(
                 settings.adminAccess(),
-                new NodeAdmin(this, new NodeHistory(node.self(), history), peers, logs.ofThisNode())));
+                new NodeAdmin(this, new NodeHistory(node.self(), history), peers, logs.ofThisNode(), inspections)));
     }
 }

@@ -20,16 +20,11 @@ import io.genericark.core.history.OperationId;
 import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
-import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.FromHost;
-import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
-import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.checks.DataMonitor;
-import io.genericark.node.checks.PreflightMonitor;
-import io.genericark.node.checks.StandbyPreflights;
 import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.common.TimingInForce;
@@ -76,12 +71,13 @@ final class NodeAdmin implements AdminService {
     private final Supplier<NodeReport> report;
     private final Supplier<AdminReply.Configured> configured;
     private final PluginService plugins;
-    private final PreflightMonitor preflights;
+    private final NodeInspections inspections;
     private final NodeHistory history;
     private final PeerRequests peers;
     private final NodeAudit audit;
 
-    NodeAdmin(AdminWiring parts, NodeHistory history, PeerRequests peers, NodeAudit audit) {
+    NodeAdmin(
+            AdminWiring parts, NodeHistory history, PeerRequests peers, NodeAudit audit, NodeInspections inspections) {
         var node = parts.node();
         self = node.self();
         members = parts.membership().commands();
@@ -99,7 +95,7 @@ final class NodeAdmin implements AdminService {
                 node.settings().configurationText(),
                 node.settings().configurationFile().toString());
         plugins = parts.kits().plugins();
-        preflights = parts.checks().preflights();
+        this.inspections = inspections;
         this.history = history;
         this.peers = peers;
         this.audit = audit;
@@ -139,8 +135,8 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.ToNode asked -> peers.ask(asked);
             case AdminRequest.Kits kits -> kits();
             case AdminRequest.OneKit(String name) -> kit(name);
-            case AdminRequest.Inspect inspect -> inspect(inspect);
-            case AdminRequest.Examine(AdminRequest.Scope scope) -> examine(scope);
+            case AdminRequest.Inspect inspect -> inspections.inspect(inspect);
+            case AdminRequest.Examine(AdminRequest.Scope scope) -> inspections.examine(scope);
             case AdminRequest.Configuration configuration -> configured.get();
             case AdminRequest.Plugins asked -> plugins.list();
             case AdminRequest.ChangePlugin change -> plugins.change(change, AdminRequest.PluginOptions.NONE, by);
@@ -403,64 +399,6 @@ final class NodeAdmin implements AdminService {
             return values;
         }
         return spec.type() == ParameterType.FLAG ? List.of("true", "false") : List.of();
-    }
-
-    private AdminReply inspect(AdminRequest.Inspect inspect) {
-        var state = replicatedState.state();
-        var resource = state.resources().get(inspect.tag());
-        if (resource == null) {
-            return failed(Failure.NOT_FOUND, "there is no resource " + inspect.tag() + "; see: ark resource list");
-        }
-        var action = switch (inspect.inspection()) {
-            case QUICK_CHECK -> KitAction.QUICK_CHECK;
-            case DEEP_CHECK -> KitAction.DEEP_CHECK;
-            case PLAN -> KitAction.PLAN;
-            case PREFLIGHT -> KitAction.PREFLIGHT;
-            case TRACE -> KitAction.TRACE;
-            case SNAPSHOT -> KitAction.SNAPSHOT;
-        };
-        var parameters = switch (inspect.inspection()) {
-            case QUICK_CHECK, DEEP_CHECK, TRACE, SNAPSHOT ->
-                state.placementOf(inspect.tag()).parametersOn(self, resource);
-            case PLAN, PREFLIGHT -> resource.parametersOn(self); // of the next restore
-        };
-        var timeoutMillis = action == KitAction.DEEP_CHECK || action == KitAction.SNAPSHOT
-                ? resource.policy().timeoutMillis(Action.RESTORE)
-                : resource.policy().timeoutMillis(Action.QUICK_CHECK);
-        try {
-            var answer = kitHosts.inspect(
-                            inspect.tag().value(), resource.id(), resource.kit(), action, parameters, timeoutMillis)
-                    .get(timeoutMillis + 5_000, TimeUnit.MILLISECONDS);
-            var isTraced = action == KitAction.TRACE && answer.outcome() == Outcome.OK;
-            var summary = isTraced
-                    ? TraceSummary.of(
-                            inspect.tag(), state.placementOf(inspect.tag()).owner(), self, answer.traces())
-                    : answer.reason() + answer.warning();
-            return new AdminReply.Inspected(
-                    answer.outcome().name(),
-                    summary,
-                    AnswerText.lines(answer),
-                    StandbyPreflights.resolved(state, inspect.tag(), self, answer.findings()),
-                    answer.traces());
-        } catch (ExecutionException | TimeoutException e) {
-            return failed(
-                    Failure.UNAVAILABLE,
-                    inspect.tag() + " was not checked: " + KitAnswers.whyMissing(e)
-                            + ". Next: try again, or ark status");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return failed(Failure.UNAVAILABLE, "the node is stopping");
-        }
-    }
-
-    private AdminReply examine(AdminRequest.Scope scope) {
-        try {
-            return new AdminReply.Examined(
-                    preflights.now(scope == AdminRequest.Scope.ALL ? r -> true : preflights::usesAws));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return failed(Failure.UNAVAILABLE, "the node is stopping");
-        }
     }
 
     @Override

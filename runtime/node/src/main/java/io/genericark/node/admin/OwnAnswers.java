@@ -17,7 +17,9 @@ record OwnAnswers(
         Supplier<NodeReport> report,
         Consumer<NodeEvent> events,
         PushedKits pushed,
-        PluginService plugins) {
+        PluginService plugins,
+        NodeInspections inspections,
+        BackgroundChecks background) {
     AdminReply answer(AdminRequest.ToNode request) {
         return switch (request) {
             case AdminRequest.Logs asked -> logs.lines(asked);
@@ -29,6 +31,10 @@ record OwnAnswers(
             case AdminRequest.Rehearsals _ -> rehearsals.results();
             case AdminRequest.AcceptRehearsal asked -> rehearsals.accept(asked.tags());
             case AdminRequest.PluginStep step -> plugins.answer(step);
+            case AdminRequest.InspectOn asked ->
+                background.answer(
+                        asked, () -> inspections.inspect(new AdminRequest.Inspect(asked.tag(), asked.inspection())));
+            case AdminRequest.ExamineOn asked -> background.answer(asked, () -> inspections.examine(asked.scope()));
             case AdminRequest.Repair asked -> {
                 events.accept(new NodeEvent.RepairRequested(asked.tag()));
                 yield checks();

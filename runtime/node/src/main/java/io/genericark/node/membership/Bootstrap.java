@@ -76,7 +76,7 @@ final class Bootstrap {
                 ? Optional.empty()
                 : Optional.of("a cluster of " + members.size() + " nodes needs " + needed + " running nodes with empty"
                         + " state directories; found only " + founders
-                        + ". Next: start ark agent on another one");
+                        + ". Next: systemctl start ark on another one");
     }
 
     /** A founder that has heard all other founders derives the same formation as they do. */

@@ -325,7 +325,7 @@ public final class ClusterBootstrap implements AutoCloseable {
             var store = Optional.ofNullable(own.store());
             if (store.isEmpty()
                     || StoreChanger.hasFollowed(surroundings.log().view(), PassiveVoter.named(formation.id()))) {
-                firstCommand.pass(formation.founders().size() < founders.size(), store);
+                firstCommand.pass(formation.founders().size(), founders.size(), store);
             }
             surroundings.log().consensus().ifPresent(c -> {
                 var state = surroundings.replicatedState().state();

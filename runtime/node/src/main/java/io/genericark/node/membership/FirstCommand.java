@@ -11,6 +11,7 @@ import io.genericark.node.common.ReplicatedState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class FirstCommand {
     /** Whoever forms the cluster must know it, and the first election may take long. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration FOUNDERS_FIRST = Duration.ofSeconds(15);
     /** Later, a cluster without a store has none because an operator has removed it. */
     private static final long FORMED = 1;
 
@@ -32,6 +35,7 @@ final class FirstCommand {
     private final PeerVersions versions;
     private final Executor own;
     private boolean asked;
+    private OptionalLong sinceNanos = OptionalLong.empty();
 
     /** @param own the thread that this object belongs to */
     FirstCommand(
@@ -48,17 +52,41 @@ final class FirstCommand {
     }
 
     /**
-     * @param replaces whether an earlier formation was given up. Its epochs may be unknown here, but there was less than one per second:
-     *     a service that has seen one as a fencing token must accept those of the new cluster.
+     * The epoch after which a new cluster begins; empty while another node should say that.
+     *
+     * <p>With fewer founders than members, an earlier formation was given up. Its epochs may be unknown here, but there was less than one per
+     * second: a service that has seen one as a fencing token must accept those of the new cluster. A node that was invited before it had heard
+     * all founders cannot tell. It leaves the first command to one that can, and assumes an earlier formation if none submits it.
+     *
+     * @param founders 0 when they are unknown
+     */
+    static OptionalLong firstEpoch(int founders, int members, Duration waited, Instant now) {
+        if (founders == 0 && waited.compareTo(FOUNDERS_FIRST) < 0) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(founders < members ? now.getEpochSecond() : 0);
+    }
+
+    /**
+     * @param founders how many nodes this one knows to have founded the log
+     * @param members how many the configuration has
      * @param store the store that votes in this log
      */
-    void pass(boolean replaces, Optional<String> store) {
+    void pass(int founders, int members, Optional<String> store) {
         if (!replicatedState.state().isFormed()) {
-            var epoch = replaces ? Instant.now().getEpochSecond() : 0;
+            if (sinceNanos.isEmpty()) {
+                sinceNanos = OptionalLong.of(System.nanoTime());
+            }
+            var waited = Duration.ofNanos(System.nanoTime() - sinceNanos.getAsLong());
+            var epoch = firstEpoch(founders, members, waited, Instant.now());
+            if (epoch.isEmpty()) {
+                return;
+            }
             // perhaps the log is an old one that was not read yet: every node of it must be able to read this
             var oldest = ClusterState.FIRST_FORMAT_LEVEL;
             submit(
-                    new Command.Form(settings.cluster(), settings.timing(), settings.members(), epoch, oldest),
+                    new Command.Form(
+                            settings.cluster(), settings.timing(), settings.members(), epoch.getAsLong(), oldest),
                     outcome -> formed(outcome, store));
         } else {
             addStore(store);

@@ -97,7 +97,7 @@ record FormationProblems(
                                     ? "; a new cluster forms once all of its nodes are running"
                                     : "; " + names(empty) + (empty.size() == 1 ? " has" : " have")
                                             + " an empty state directory and cannot vote"),
-                    "start ark agent on " + names(silent)
+                    "systemctl start ark on " + names(silent)
                             + "; if it runs, compare cluster.name and cluster.key-file and open its UDP port; if it is gone for good, on "
                             + (whole.isEmpty()
                                     ? empty.first() + ": ark cluster form --new"

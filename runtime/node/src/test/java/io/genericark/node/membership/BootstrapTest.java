@@ -48,7 +48,7 @@ class BootstrapTest {
         assertThat(entrance(empty(B, 20))).isEmpty();
         assertThat(problems(empty(B, 20))).singleElement().satisfies(p -> {
             assertThat(p.text()).contains("there is no cluster yet: node-c is not responding");
-            assertThat(p.next()).contains("start ark agent on node-c");
+            assertThat(p.next()).contains("systemctl start ark on node-c");
         });
     }
 

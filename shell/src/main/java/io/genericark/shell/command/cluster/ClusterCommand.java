@@ -11,6 +11,9 @@ import picocli.CommandLine.Option;
         name = "cluster",
         description = "Commands for the cluster as a whole.",
         subcommands = {
+            ClusterStopCommand.class,
+            ClusterStartCommand.class,
+            ClusterMaintenanceCommand.class,
             ClusterExportCommand.class,
             ClusterApplyCommand.class,
             ClusterBackupCommand.class,

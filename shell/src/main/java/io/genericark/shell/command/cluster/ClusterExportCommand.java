@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
             "ark cluster apply FILE brings a cluster to it; ark -f FILE runs it on an empty cluster."
         })
 final class ClusterExportCommand implements Callable<Integer> {
-    private static final String HEADING =
-            "# The definition of a cluster. To bring a cluster to it: ark cluster apply FILE\n";
+    static final String HEADING = "# The definition of a cluster. To bring a cluster to it: ark cluster apply FILE\n";
 
     /** @param secrets the names of secrets that parameters refer to */
     private record Exported(List<String> commands, Set<String> secrets) {}

@@ -14,18 +14,32 @@ import io.genericark.timing.DelayHistory;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "config", description = "Shows the configuration of this node, and advises on timing.")
+@Command(
+        name = "config",
+        description = "Shows and checks the configuration of this node, and advises on timing.",
+        subcommands = ConfigCheckCommand.class)
 public final class ConfigCommand extends Subcommand {
+    /** @param settings the keys of {@code configuration}, nested */
+    private record Shown(String timing, String configuration, String file, Map<String, Object> settings) {}
+
     @Command(name = "show", description = "Shows the effective configuration, or the timing budget.")
     int show(@Option(names = "--timing", description = "show the timing budget instead") boolean timing) {
         var configured = ark().node().configuration();
         ark().print(
                         () -> (timing ? configured.timing() : configured.configuration()).stripTrailing() + "\n",
-                        () -> Json.document("ark.config/1", configured),
+                        () -> Json.document(
+                                "ark.config/1",
+                                new Shown(
+                                        configured.timing(),
+                                        configured.configuration(),
+                                        configured.file(),
+                                        ConfigKeys.parse(configured.configuration())
+                                                .nested())),
                         List::of);
         return Exit.OK.code();
     }

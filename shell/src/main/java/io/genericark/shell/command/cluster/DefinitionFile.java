@@ -37,7 +37,18 @@ public final class DefinitionFile {
     /** The commands that define something, by the command that they belong to. */
     private static final Map<String, Set<String>> DEFINING = Map.of(
             "resource",
-            Set.of("create", "set", "unset", "depend", "undepend", "extend", "unextend", "delete", "maintenance"),
+            Set.of(
+                    "create",
+                    "set",
+                    "unset",
+                    "depend",
+                    "undepend",
+                    "extend",
+                    "unextend",
+                    "delete",
+                    "maintenance",
+                    "start",
+                    "stop"),
             "node",
             Set.of("standby", "resume", "maintenance", "set"),
             "kit",
@@ -50,8 +61,15 @@ public final class DefinitionFile {
             Set.of());
 
     /** Those that would wait for their result. */
-    private static final Set<String> WAITING =
-            Set.of("restore", "remove", "kit push", "node standby", "resource set", "cluster set");
+    private static final Set<String> WAITING = Set.of(
+            "restore",
+            "remove",
+            "resource start",
+            "resource stop",
+            "kit push",
+            "node standby",
+            "resource set",
+            "cluster set");
 
     private final InMemoryCluster cluster;
     private final InMemoryKits kits;
@@ -83,6 +101,15 @@ public final class DefinitionFile {
                         Exit.USAGE,
                         Message.of(
                                 "{} is a backup, not a file of commands. Nothing was done. Next: ark cluster restore {}",
+                                file,
+                                file));
+            }
+            if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))
+                    && !text.startsWith(ClusterExportCommand.HEADING.strip())) {
+                throw new CommandFailure(
+                        Exit.USAGE,
+                        Message.of(
+                                "{} has no commands, as after an export that failed. Nothing was done. Next: ark cluster export > {}",
                                 file,
                                 file));
             }

@@ -159,7 +159,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             var named = given.cluster().isPresent()
                     ? ClusterSettings.named(given.cluster().get())
                     : interview.cluster();
-            return given.complete(given.hasNodes() ? named : interview.nodes(named, given.ports()));
+            return interview.timing(given.complete(given.hasNodes() ? named : interview.nodes(named, given.ports())));
         }
     }
 
@@ -239,7 +239,10 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
 
     private Integer report(NodePlan plan, Outcome outcome, Service service) {
         var report = InitReport.of(plan, outcome, service, join);
-        ark().print(report::text, () -> Json.document("ark.init/1", report), () -> List.of(report.config()));
+        ark().print(
+                        () -> report.text(ark().console().page()),
+                        () -> Json.document("ark.init/1", report),
+                        () -> List.of(report.config()));
         return report.exit().code();
     }
 }

@@ -1,6 +1,8 @@
 package io.genericark.shell.command.cluster;
 
 import io.genericark.core.state.NodeRole;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.setup.ArkService;
 import io.genericark.shell.setup.Joining;
@@ -124,12 +126,16 @@ record InitReport(
         return service == Service.FAILED ? Exit.FAILED : Exit.OK;
     }
 
-    String text() {
-        var text = new StringBuilder(node + " of the cluster " + cluster
-                + (outcome == Outcome.UNCHANGED ? " is already set up in " : " is set up in ") + config
-                + (service == Service.STARTED ? ", and its service runs" : "") + "\n");
+    /** Commands are not wrapped, so that they can be pasted. */
+    String text(Page page) {
+        var text = new StringBuilder(page.painted(
+                Tone.PLAIN,
+                node + " of the cluster " + cluster
+                        + (outcome == Outcome.UNCHANGED ? " is already set up in " : " is set up in ") + config
+                        + (service == Service.STARTED ? ", and its service runs" : ""),
+                0));
         for (var step : next) {
-            text.append('\n').append(step.what()).append(":\n");
+            text.append('\n').append(page.painted(Tone.PLAIN, step.what() + ":", 0));
             step.commands().forEach(command -> text.append("  ").append(command).append('\n'));
         }
         return text.toString();

@@ -28,11 +28,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "ark",
         description = "Manages a Generic ARK cluster through the node on this machine.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
             "Without a command, ark starts an interactive shell. It also knows",
-            "'watch COMMAND', 'exit', and the filters '| grep TEXT' and '| head N'.",
+            "'watch COMMAND' and 'exit'. After a command may come '| grep [-v] TEXT',",
+            "'| head N', '| tail N', '| less', and '> FILE' or '>> FILE'.",
             "",
             "ark -f FILE runs a script of commands; ark -f - reads it from standard input.",
             "A script stops at the first exit code other than 0; 'COMMAND || true' goes on.",

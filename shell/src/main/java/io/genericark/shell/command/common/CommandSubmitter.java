@@ -14,6 +14,7 @@ import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -133,6 +134,34 @@ public final class CommandSubmitter {
         return service(amend(amendment), options, towards);
     }
 
+    /**
+     * Submits commands that belong together in their order, and then waits like {@link #service}. They are reviewed as a whole.
+     *
+     * @param rest what to type if only some of them were carried out
+     */
+    public int all(
+            List<Command> commands, Message rest, WaitOptions options, Function<ClusterSnapshot, Progress> towards)
+            throws InterruptedException {
+        if (reviews) {
+            new Plans(ark).review(ark.node().bareSnapshot(), commands);
+        }
+        var index = 0L;
+        var events = new ArrayList<ClusterEvent>();
+        for (var made = 0; made < commands.size(); made++) {
+            try {
+                var answer = answer(send(commands.get(made)));
+                index = answer.index();
+                events.addAll(answer.events());
+            } catch (CommandFailure e) {
+                throw new CommandFailure(
+                        e.exit(),
+                        Message.of(
+                                "{}\n{} of {} changes were made. Next: {}", e.message(), made, commands.size(), rest));
+            }
+        }
+        return service(new Answer(index, events, Optional.empty()), options, towards);
+    }
+
     /** Pushes a kit of the node; waits until all nodes have written it if the options say so. */
     public int push(AdminRequest.PushKit push, WaitOptions options) throws InterruptedException {
         return service(reviewAndPush(push), options, snapshot -> Progress.pushed(snapshot, push.name()));
@@ -190,9 +219,13 @@ public final class CommandSubmitter {
                 && CommandValidation.problem(command).isEmpty()) {
             var snapshot = ark.node().bareSnapshot();
             if (snapshot.hasQuorum()) {
-                new Plans(ark).review(snapshot, command);
+                new Plans(ark).review(snapshot, List.of(command));
             }
         }
+        return send(command);
+    }
+
+    private SubmitResult send(Command command) {
         return ark.node()
                 .submit(new AdminRequest.Submit(command, SUBMIT_MILLIS))
                 .outcome();

@@ -5,7 +5,9 @@ import io.genericark.admin.AdminRequest.Inspect;
 import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
+import io.genericark.api.Traceable.Trace;
 import io.genericark.core.Message;
+import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -17,6 +19,18 @@ import java.util.stream.Stream;
 /** Results of kit inspections, as text and exit codes. */
 public final class Inspections {
     private Inspections() {}
+
+    private record Shown(
+            NodeId on, String outcome, String reason, List<String> lines, List<Finding> findings, List<Trace> traces) {}
+
+    /** The JSON document of an inspection on this node. */
+    public static String document(ClusterSnapshot snapshot, NodeId on, Inspected seen) {
+        return Json.document(
+                "ark.inspection/1",
+                snapshot,
+                "inspection",
+                new Shown(on, seen.outcome(), seen.reason(), seen.lines(), seen.findings(), seen.traces()));
+    }
 
     /** Runs an inspection of a resource on the node that answers; {@code cannot} is what a kit without this ability cannot do. */
     public static Inspected ask(Ark ark, ClusterSnapshot snapshot, Tag tag, Inspection inspection, String cannot) {

@@ -49,10 +49,14 @@ public final class KitCheck {
     /** Fails if the kit lacks an ability; {@code cannot} is what it cannot do then. */
     public static void requireAbility(Kit kit, String ability, Object tag, String cannot) {
         if (!kit.abilities().contains(ability)) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of("kit {} of {} cannot {}. Next: ark kit show {}", kit.name(), tag, cannot, kit.name()));
+            throw unable(kit.name(), tag, cannot);
         }
+    }
+
+    /** The failure for a kit that lacks an ability. */
+    public static CommandFailure unable(String kit, Object tag, String cannot) {
+        return new CommandFailure(
+                Exit.REFUSED, Message.of("kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, cannot, kit));
     }
 
     /** A kit that is yet to be pushed has no known abilities, and passes. */
@@ -153,8 +157,13 @@ public final class KitCheck {
     }
 
     private static String line(Parameter p) {
+        return "\n  " + p.name() + "  " + help(p);
+    }
+
+    /** Its type, whether it is required or else its default, and what it is for. */
+    public static String help(Parameter p) {
         var need = p.required() ? "required" : p.defaultText().isEmpty() ? "optional" : "default " + p.defaultText();
-        return "\n  " + p.name() + "  " + p.type().toLowerCase(java.util.Locale.ROOT) + ", " + need
+        return p.type().toLowerCase(java.util.Locale.ROOT) + ", " + need
                 + (p.help().isEmpty() ? "" : ": " + p.help());
     }
 }

@@ -1,6 +1,8 @@
 package io.genericark.shell.command.common;
 
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -10,16 +12,24 @@ public final class NodeConfigFile {
 
     private NodeConfigFile() {}
 
-    /** The given file, or else that of the node that answers, or else the usual one. */
+    /** The given file, or else that of the node that answers, or else the usual one, with a note. */
     public static Path of(Ark ark, @Nullable Path given) {
         if (given != null) {
             return given;
         }
         try {
             var file = ark.node().configuration().file();
-            return file.isEmpty() ? USUAL : Path.of(file);
-        } catch (CommandFailure noNodeAnswers) {
-            return USUAL;
+            return file.isEmpty() ? usual(ark, Message.of("it runs an earlier version")) : Path.of(file);
+        } catch (CommandFailure e) {
+            if (e.exit() == Exit.INTERRUPTED) {
+                throw e;
+            }
+            return usual(ark, e.message());
         }
+    }
+
+    private static Path usual(Ark ark, Message why) {
+        ark.tell(Message.of("note: reading {}, because the node did not name its file: {}", USUAL, why));
+        return USUAL;
     }
 }

@@ -62,8 +62,8 @@ public final class Plans {
      *
      * @throws CommandFailure if the answer is no
      */
-    void review(ClusterSnapshot snapshot, Command command) {
-        var impacts = Impact.of(snapshot.state(), List.of(command), snapshot.nowMillis()).stream()
+    void review(ClusterSnapshot snapshot, List<Command> commands) {
+        var impacts = Impact.of(snapshot.state(), commands, snapshot.nowMillis()).stream()
                 .filter(impact -> impact.kind() != Impact.Kind.MOVES || !ark.hasYes())
                 .filter(ark::isNew)
                 .toList();
@@ -138,6 +138,14 @@ public final class Plans {
         var dryRun = new DryRun(snapshot.state(), snapshot.nowMillis());
         commands.forEach(dryRun::submit);
         return dryRun.state();
+    }
+
+    /** The state when this command is applied, and every hierarchy has its final owner. */
+    public static ClusterState afterMoves(ClusterSnapshot snapshot, Command command) {
+        return new DryRun(snapshot.state(), snapshot.nowMillis())
+                .submit(command)
+                .finishMoves()
+                .state();
     }
 
     public static SwitchoverPlan of(ClusterSnapshot snapshot, Command.Switchover command) {

@@ -13,9 +13,8 @@ import io.genericark.core.command.Command;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.KitCompatibility;
+import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.core.state.NodeMode;
-import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.dryrun.VipDryRun;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -60,21 +59,22 @@ public final class VipMoves {
         return check(snapshot, Hierarchies.of(state, command.tag()), command.to(), anyway);
     }
 
-    /** The same for all that leaves a node that is drained. */
-    public List<Write> checkDrain(ClusterSnapshot snapshot, NodeId node) {
-        return checkLeaving(snapshot, node, Message.of("run: ark node standby {}", node));
+    /**
+     * The same for all that leaves a node that is drained, removed or replaced.
+     *
+     * @param after the state when its services have moved
+     */
+    public List<Write> checkLeaving(ClusterSnapshot snapshot, NodeId node, ClusterState after) {
+        return checkLeaving(snapshot, node, after, Message.of("run: ark node standby {}", node));
     }
 
     /** The same for a node that goes into standby, which only warns. */
-    public List<Write> checkStandby(ClusterSnapshot snapshot, NodeId node) {
-        return checkLeaving(snapshot, node, null);
+    public List<Write> checkStandby(ClusterSnapshot snapshot, NodeId node, ClusterState after) {
+        return checkLeaving(snapshot, node, after, null);
     }
 
-    private List<Write> checkLeaving(ClusterSnapshot snapshot, NodeId node, @Nullable Message anyway) {
-        var after = new DryRun(snapshot.state(), snapshot.nowMillis())
-                .submit(new Command.SetMode(node, NodeMode.STANDBY))
-                .carryOut()
-                .state();
+    private List<Write> checkLeaving(
+            ClusterSnapshot snapshot, NodeId node, ClusterState after, @Nullable Message anyway) {
         var writes = new ArrayList<Write>();
         for (var hierarchy : Hierarchies.all(snapshot.state())) {
             var to = after.placementOf(hierarchy.key()).owner();

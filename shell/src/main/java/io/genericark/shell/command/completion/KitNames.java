@@ -25,7 +25,7 @@ public final class KitNames implements Iterable<String> {
             return Stream.concat(
                             kits.names().stream(),
                             kits.families().stream()
-                                    .flatMap(KitNames::members)
+                                    .flatMap(this::members)
                                     .filter(name -> name.startsWith(ark.begun()))
                                     .map(this::nextPart))
                     .distinct()
@@ -35,10 +35,12 @@ public final class KitNames implements Iterable<String> {
         }
     }
 
-    private static Stream<String> members(AdminReply.KitFamily family) {
-        return family.members().isEmpty()
-                ? Stream.of(family.name() + ":")
-                : family.members().stream().map(member -> family.name() + ":" + member);
+    private Stream<String> members(AdminReply.KitFamily family) {
+        var prefix = family.name() + ":";
+        var members = prefix.equals("systemd:") && ark.begun().startsWith(prefix)
+                ? Units.of(family.source())
+                : family.members();
+        return members.isEmpty() ? Stream.of(prefix) : members.stream().map(prefix::concat);
     }
 
     private String nextPart(String name) {

@@ -4,17 +4,18 @@ import io.genericark.admin.AdminReply;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.session.CommandFailure;
-import java.util.Iterator;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * The parameters of the kit that the line names, as {@code NAME=} and without those that the line has already, and after that their values, for
  * completion; none when the node does not answer.
  */
-public final class ParameterNames implements Iterable<String> {
+public final class ParameterNames implements DescribedNames {
     private final Ark ark;
 
     ParameterNames(Ark ark) {
@@ -22,11 +23,11 @@ public final class ParameterNames implements Iterable<String> {
     }
 
     @Override
-    public Iterator<String> iterator() {
+    public Map<String, String> described() {
         try {
-            return kit().map(this::names).orElse(List.of()).iterator();
+            return kit().map(this::names).orElse(Map.of());
         } catch (CommandFailure unreachable) {
-            return List.<String>of().iterator();
+            return Map.of();
         }
     }
 
@@ -47,14 +48,16 @@ public final class ParameterNames implements Iterable<String> {
         return next > 0 && next < typed.size() - 1 ? Optional.of(typed.get(next)) : Optional.empty();
     }
 
-    private List<String> names(String kit) {
+    private Map<String, String> names(String kit) {
+        var names = new TreeMap<String, String>();
         var before = ark.typed().subList(0, ark.typed().size() - 1);
-        return ark.node().kitsFor(kit).kits().stream()
+        ark.node().kitsFor(kit).kits().stream()
                 .filter(each -> each.name().equals(kit))
                 .flatMap(each -> each.parameters().stream())
                 .filter(parameter -> before.stream().noneMatch(word -> word.startsWith(parameter.name() + "=")))
-                .flatMap(this::words)
-                .toList();
+                .forEach(parameter -> words(parameter)
+                        .forEach(word -> names.put(word, word.endsWith("=") ? KitCheck.help(parameter) : "")));
+        return names;
     }
 
     private Stream<String> words(AdminReply.Parameter parameter) {

@@ -3,11 +3,12 @@ package io.genericark.shell.command.completion;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.syntax.PolicyGroup;
 import io.genericark.shell.command.syntax.PolicyTable;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Policies as {@code NAME=}, and after that the words that such a policy accepts; for completion. */
-public final class PolicyNames implements Iterable<String> {
+public final class PolicyNames implements DescribedNames {
     private final Ark ark;
 
     PolicyNames(Ark ark) {
@@ -15,8 +16,16 @@ public final class PolicyNames implements Iterable<String> {
     }
 
     @Override
-    public Iterator<String> iterator() {
-        return PolicyTable.rows().flatMap(this::values).iterator();
+    public Map<String, String> described() {
+        var names = new LinkedHashMap<String, String>();
+        PolicyTable.rows()
+                .forEach(row -> values(row)
+                        .forEach(word -> names.put(
+                                word,
+                                word.endsWith("=")
+                                        ? row.help().split("\n", 2)[0].replace("`", "")
+                                        : "")));
+        return names;
     }
 
     private Stream<String> values(PolicyGroup.Row<?, ?> row) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description =
-                "Adds a node while services run, and waits until it has joined. Start ark agent on it with the cluster key,"
+                "Adds a node while services run, and waits until it has joined. Start ark on it with the cluster key,"
                         + " and with itself and at least one node of the cluster in ark.nodes.",
         footer = {
             "",

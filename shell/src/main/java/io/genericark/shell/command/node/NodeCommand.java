@@ -81,7 +81,7 @@ public final class NodeCommand extends Subcommand {
             throws InterruptedException {
         var command = new SetMode(node, NodeMode.STANDBY);
         var before = ark().node().snapshot();
-        var writes = new VipMoves(ark()).checkStandby(before, node);
+        var writes = new VipMoves(ark()).checkStandby(before, node, Plans.afterMoves(before, command));
         if (!yes) {
             var refused = new Plans(ark()).confirm(before, command, writes);
             if (refused.isPresent()) {

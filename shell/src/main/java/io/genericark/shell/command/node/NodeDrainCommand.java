@@ -14,7 +14,6 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -52,13 +51,10 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
                 .map(hierarchy -> Hierarchies.wantedName(snapshot.state(), hierarchy))
                 .toList();
         Plans.requirePossible(snapshot, List.of(command));
-        var after = new DryRun(snapshot.state(), snapshot.nowMillis())
-                .submit(command)
-                .carryOut()
-                .state();
+        var after = Plans.afterMoves(snapshot, command);
         services.forEach(
                 tag -> requireSuccessor(snapshot, tag, after.placementOf(tag).owner()));
-        var writes = new VipMoves(ark()).checkDrain(snapshot, node);
+        var writes = new VipMoves(ark()).checkLeaving(snapshot, node, after);
         if (!yes) {
             var refused = new Plans(ark()).confirm(snapshot, command, writes);
             if (refused.isPresent()) {

@@ -5,6 +5,7 @@ import io.genericark.core.command.Command.RemoveNode;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.session.Exit;
@@ -39,6 +40,7 @@ final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
             Plans.requirePossible(now, List.of(command));
         }
         new Plans(ark()).requireHarmless(now, List.of(command));
+        new VipMoves(ark()).checkLeaving(now, node, Plans.afterMoves(now, command));
         var question = "The resources on " + node + " move to other nodes, and ark stops there. Remove " + node + "?";
         if (!yes && !ark().console().confirms(question)) {
             ark().tell("nothing was done");

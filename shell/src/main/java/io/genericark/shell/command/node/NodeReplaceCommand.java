@@ -6,10 +6,12 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.AddNode;
 import io.genericark.core.command.Command.RemoveNode;
 import io.genericark.core.state.NodeAddress;
+import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "replace",
         description =
                 "Replaces a node by a new one, in the order that is safe: a dead node is removed first, a running one stops"
-                        + " when the new one has joined. The new node inherits priorities and site. Start ark agent on the new node as for 'ark node add'.",
+                        + " when the new one has joined. The new node inherits priorities and site. Start ark on the new node as for 'ark node add'.",
         footer = {"", "Example: ark node replace node-c node-d 10.0.0.4"})
 final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     @Parameters(
@@ -92,6 +94,9 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     private int withoutWaiting(ClusterSnapshot snapshot, AddNode replace, Inheritance inheritance)
             throws InterruptedException {
         new Plans(ark()).requireHarmless(snapshot, List.of(replace));
+        // the new node inherits nothing, so the services move as if the old one went into standby
+        new VipMoves(ark())
+                .checkLeaving(snapshot, old, Plans.afterMoves(snapshot, new Command.SetMode(old, NodeMode.STANDBY)));
         var code = CommandSubmitter.afterReview(ark()).service(replace, wait, this::replaced);
         tellRest(inheritance);
         return code;
@@ -103,7 +108,10 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         try {
             new CommandSubmitter(ark()).quietly(add, wait, later -> NodeChangeView.ready(later, node));
             inherit(inheritance);
-            new Plans(ark()).requireHarmless(ark().node().snapshot(), List.of(new RemoveNode(old)));
+            var now = ark().node().snapshot();
+            var remove = new RemoveNode(old);
+            new Plans(ark()).requireHarmless(now, List.of(remove));
+            new VipMoves(ark()).checkLeaving(now, old, Plans.afterMoves(now, remove));
             isReady = true;
         } finally {
             if (!isReady) {

@@ -16,7 +16,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "remove", description = "Takes a resource and everything that needs it out of service; asks first.")
-public final class RemoveCommand extends Subcommand implements Callable<Integer> {
+public sealed class RemoveCommand extends Subcommand implements Callable<Integer> {
+    /** The same command below {@code ark resource}. */
+    @Command(
+            name = "stop",
+            description = "Stops a resource and everything that needs it; asks first. The same as ark remove.")
+    static final class Stop extends RemoveCommand {}
+
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 

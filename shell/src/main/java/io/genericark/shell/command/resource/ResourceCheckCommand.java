@@ -1,26 +1,24 @@
 package io.genericark.shell.command.resource;
 
 import io.genericark.admin.AdminReply.Inspected;
-import io.genericark.admin.AdminRequest.Inspect;
 import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Inspections;
-import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.command.status.CheckedNode;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "check",
-        description = "Checks a resource now, by quickCheck or deepCheck, on the node that answers. Changes nothing.")
+@Command(name = "check", description = "Checks a resource now, by quickCheck or deepCheck. Changes nothing.")
 final class ResourceCheckCommand extends Subcommand implements Callable<Integer> {
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
@@ -28,22 +26,30 @@ final class ResourceCheckCommand extends Subcommand implements Callable<Integer>
     @Option(names = "--deep", description = "run the slower, thorough check, if the kit has one")
     private boolean deep;
 
+    @Mixin
+    private CheckedNode node = new CheckedNode();
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         var snapshot = ark().node().snapshot();
+        var on = node.in(snapshot);
         Lookup.resource(snapshot, tag);
-        var here = snapshot.report().node();
         var owner = snapshot.state().placementOf(tag).owner();
-        if (!here.equals(owner)) {
+        if (owner == null) {
+            ark().tell(Message.of("note: {} is out of service", tag));
+        } else if (!on.equals(owner)) {
             ark().tell(Message.of(
-                    "checked on {}, but it is {}; to ask another node, use --socket",
-                    here,
-                    owner == null ? "out of service" : Message.of("on {}", owner)));
+                    "note: checking on {}, but {} is on {}. To check it there: ark resource check {} --node {}",
+                    on,
+                    tag,
+                    owner,
+                    tag,
+                    owner));
         }
-        var seen = ark().node().inspect(new Inspect(tag, deep ? Inspection.DEEP_CHECK : Inspection.QUICK_CHECK));
+        var seen = node.inspect(ark(), snapshot, tag, deep ? Inspection.DEEP_CHECK : Inspection.QUICK_CHECK);
         ark().print(
-                        () -> tag + " on " + here + ": " + Inspections.text(seen),
-                        () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
+                        () -> tag + " on " + on + ": " + Inspections.text(seen),
+                        () -> Inspections.document(snapshot, on, seen),
                         () -> List.of(seen.outcome()));
         return exit(seen).code();
     }

@@ -15,11 +15,15 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "resource",
-        description = "Creates, changes and shows resources.",
+        description = "Creates, starts, stops, moves, changes and shows resources.",
         subcommands = {
             ResourceListCommand.class,
             ResourceShowCommand.class,
             ResourceTreeCommand.class,
+            RestoreCommand.Start.class,
+            RemoveCommand.Stop.class,
+            ResourceRestartCommand.class,
+            SwitchoverCommand.Move.class,
             ResourceCreateCommand.class,
             ResourceSetCommand.class,
             ResourceUnsetCommand.class,

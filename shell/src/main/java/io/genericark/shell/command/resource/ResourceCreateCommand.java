@@ -14,12 +14,12 @@ import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
+import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.PasswordHints;
-import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.KitNames;
@@ -29,12 +29,17 @@ import io.genericark.shell.command.syntax.Durations;
 import io.genericark.shell.command.syntax.Extensions;
 import io.genericark.shell.command.syntax.PolicyHelp;
 import io.genericark.shell.command.syntax.PolicyTable;
+import io.genericark.shell.line.WrittenCommand;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.KitRow;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,10 +47,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "create", description = "Creates a resource, out of service. To bring it in service: ark restore TAG.")
+@Command(
+        name = "create",
+        customSynopsis = ResourceCreateCommand.SYNOPSIS,
+        description = {
+            "Creates a resource, out of service. To bring it in service: ark resource start TAG.",
+            "At a terminal and without arguments, or with only the tag, it asks for everything."
+        })
 final class ResourceCreateCommand extends Subcommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "TAG", description = "name of the resource, unique in the cluster")
-    private Tag tag = Placeholders.TAG;
+    static final String SYNOPSIS = "ark resource create TAG [NAME=VALUE] --kit KIT";
+
+    private final DefinitionFile.Grammar grammar;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TAG",
+            description = "name of the resource, unique in the cluster")
+    private @Nullable Tag givenTag;
 
     @Parameters(
             index = "1..*",
@@ -63,11 +82,10 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
 
     @Option(
             names = "--kit",
-            required = true,
             paramLabel = "KIT",
             completionCandidates = KitNames.class,
             description = "the kit that manages this resource; see ark kit list")
-    private String kit = "";
+    private @Nullable String givenKit;
 
     @Option(names = "--id", paramLabel = "ID", description = "the id that the kit uses for it; default: the tag")
     private @Nullable String id;
@@ -86,6 +104,10 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
             descriptionKey = PolicyHelp.KEY)
     private Map<String, String> policy = new LinkedHashMap<>();
 
+    ResourceCreateCommand(DefinitionFile.Grammar grammar) {
+        this.grammar = grammar;
+    }
+
     @Spec
     void describePolicies(CommandSpec spec) {
         spec.resourceBundle(new PolicyHelp());
@@ -95,6 +117,41 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
     public Integer call() {
         parameters = new LinkedHashMap<>(parameters);
         parameters.putAll(named);
+        if (givenTag != null && givenKit != null) {
+            return create(givenTag, givenKit);
+        }
+        var isBare = givenKit == null && parameters.isEmpty() && policy.isEmpty() && id == null && extend == null;
+        if (isBare && ark().console().canAsk()) {
+            return run(new ResourceWizard(ark()).commands(givenTag));
+        }
+        var missing = givenTag == null && givenKit == null
+                ? Message.of("{} are missing", "TAG and --kit KIT")
+                : Message.of("{} is missing", givenTag == null ? "TAG" : "--kit KIT");
+        throw new CommandFailure(Exit.USAGE, Message.of("{}\n{}", missing, Message.of("Next: {}", SYNOPSIS)));
+    }
+
+    /** Runs the very commands that it prints. */
+    private int run(List<List<String>> commands) {
+        var line = grammar.on(ark().node(), ark().console()).setExpandAtFiles(false);
+        for (var done = 0; done < commands.size(); done++) {
+            var code = line.execute(commands.get(done).toArray(String[]::new));
+            if (code != Exit.OK.code()) {
+                ark().tell(written("These commands have not succeeded yet:", commands.subList(done, commands.size())));
+                return code;
+            }
+        }
+        ark().tell(written("The same without questions:", commands));
+        return Exit.OK.code();
+    }
+
+    private String written(String heading, List<List<String>> commands) {
+        return "\n" + ark().say(Message.of(heading))
+                + commands.stream()
+                        .map(words -> "\n  ark " + new WrittenCommand(words.toArray(String[]::new)))
+                        .collect(Collectors.joining());
+    }
+
+    private int create(Tag tag, String kit) {
         var found = KitCheck.find(ark().node().kitsToUse(kit), kit);
         var given = NodeParameters.split(parameters);
         KitCheck.complete(found, given);
@@ -135,9 +192,9 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
             ark().tell(Message.of(
                     "note: with this kit a release of {} may take {}, and after a failover the next node waits"
                             + " for it. To change that: ark resource set {} --policy release=TIME",
-                    tag,
+                    resource.tag(),
                     Durations.text(millis),
-                    tag));
+                    resource.tag()));
         }
     }
 

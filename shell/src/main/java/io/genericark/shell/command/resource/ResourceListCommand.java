@@ -11,9 +11,9 @@ import picocli.CommandLine.Command;
 @Command(name = "list", description = "Lists the resources, parents before their children.")
 final class ResourceListCommand extends Subcommand implements Callable<Integer> {
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         var snapshot = ark().node().snapshot();
-        var status = StatusView.of(snapshot);
+        var status = StatusView.of(snapshot.withChecks(ark().node().checksElsewhere(snapshot)));
         ark().print(
                         () -> ark().banner(snapshot)
                                 + new StatusText(status, ark().console().page()).resources(),

@@ -1,5 +1,7 @@
 package io.genericark.shell.command.resource;
 
+import io.genericark.admin.AdminReply.Parameter;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Colocation;
@@ -14,6 +16,8 @@ import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.ResourceText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
 import java.util.SortedMap;
@@ -54,10 +58,31 @@ final class ResourceShowCommand implements Callable<Integer> {
         var snapshot = ark.node().snapshot();
         var resource = Lookup.resource(snapshot, tag);
         ark.print(
-                () -> ark.banner(snapshot) + ResourceText.of(snapshot, resource),
+                () -> ark.banner(snapshot)
+                        + ResourceText.of(
+                                snapshot,
+                                resource,
+                                parameters(resource.kit()),
+                                ark.console().page()),
                 () -> Json.document("ark.resource/1", snapshot, "resource", shown(snapshot, resource)),
                 () -> List.of(tag.value()));
         return 0;
+    }
+
+    /** None if this node lacks the kit. */
+    private List<Parameter> parameters(String kit) {
+        try {
+            return ark.node().kitsFor(kit).kits().stream()
+                    .filter(each -> each.name().equals(kit))
+                    .flatMap(each -> each.parameters().stream())
+                    .toList();
+        } catch (CommandFailure e) {
+            if (e.exit() == Exit.INTERRUPTED) {
+                throw e;
+            }
+            ark.tell(Message.of("note: the defaults of kit {} are not shown: {}", kit, e.message()));
+            return List.of();
+        }
     }
 
     private static Shown shown(ClusterSnapshot snapshot, Resource resource) {

@@ -20,7 +20,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "restore", description = "Brings a resource and what it needs in service, on the best node or on NODE.")
-public final class RestoreCommand extends Subcommand implements Callable<Integer> {
+public sealed class RestoreCommand extends Subcommand implements Callable<Integer> {
+    /** The same command below {@code ark resource}. */
+    @Command(name = "start", description = "Starts a resource and what it needs. The same as ark restore.")
+    static final class Start extends RestoreCommand {}
+
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.resource;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Switchover;
@@ -10,10 +11,13 @@ import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
-import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.command.completion.TargetNames;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.Progress;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,17 +26,30 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "switchover",
         description = "Moves the hierarchy of a resource to another node; shows the plan and asks first.")
-public final class SwitchoverCommand extends Subcommand implements Callable<Integer> {
-    @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
+public sealed class SwitchoverCommand extends Subcommand implements Callable<Integer> {
+    /** The same command below {@code ark resource}. */
+    @Command(
+            name = "move",
+            description = "Moves a resource with its hierarchy; asks first. The same as ark switchover.")
+    static final class Move extends SwitchoverCommand {}
+
+    @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NODE",
+            completionCandidates = TargetNames.class,
+            description = "target node; default: the best other node")
+    private @Nullable NodeId target;
 
     @Option(
             names = "--to",
-            required = true,
             paramLabel = "NODE",
-            completionCandidates = NodeNames.class,
-            description = "target node")
-    private NodeId to = Placeholders.NODE;
+            completionCandidates = TargetNames.class,
+            description = "the same, as an option")
+    private @Nullable NodeId named;
 
     @Option(
             names = "--force",
@@ -53,6 +70,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
 
     @Override
     public Integer call() throws InterruptedException {
+        var to = target();
         var command = new Switchover(tag, to, reason, force ? KitOverride.KITS : KitOverride.NOTHING);
         if (plan) {
             return new Plans(ark()).print(ark().node().snapshot(), new Switchover(tag, to, "", command.overlook()));
@@ -66,5 +84,15 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
             }
         }
         return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
+    }
+
+    private NodeId target() {
+        if (target != null && named != null && !target.equals(named)) {
+            throw new CommandFailure(
+                    Exit.USAGE,
+                    Message.of("the target is given twice: {} and {}. Next: name one of them", target, named));
+        }
+        var given = target == null ? named : target;
+        return given == null ? BestTarget.of(ark().node().snapshot(), tag) : given;
     }
 }

@@ -4,6 +4,7 @@ import io.genericark.core.Severity;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.view.StatusView;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The status as output of a monitoring plugin: one line, and 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. */
@@ -19,9 +20,9 @@ final class Nagios {
         this.ark = ark;
     }
 
-    int call() {
+    int call(Supplier<StatusView> status) {
         try {
-            return of(StatusView.of(ark.node().snapshot()));
+            return of(status.get());
         } catch (CommandFailure unreachable) {
             return say(UNKNOWN, "UNKNOWN - " + unreachable.getMessage());
         }

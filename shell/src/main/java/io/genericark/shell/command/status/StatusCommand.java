@@ -1,8 +1,12 @@
 package io.genericark.shell.command.status;
 
 import io.genericark.core.Message;
+import io.genericark.core.Tag;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.PlacesText;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.session.CommandFailure;
@@ -16,6 +20,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "status",
@@ -28,6 +33,13 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private final Ark ark;
+
+    @Parameters(
+            paramLabel = "TAG",
+            arity = "0..1",
+            completionCandidates = TagNames.class,
+            description = "leave out the other hierarchies and their problems")
+    private @Nullable Tag tag;
 
     @Option(
             names = {"-w", "--watch"},
@@ -50,7 +62,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (nagios) {
-            return new Nagios(ark).call();
+            return new Nagios(ark).call(() -> view(ark.node().snapshot()));
         }
         while (every != null) {
             show(ark.console().page().clear());
@@ -74,12 +86,20 @@ public final class StatusCommand implements Callable<Integer> {
             ark.tell(Message.of("ark: {}", unreachable.message()));
             return unreachable.exit();
         }
-        var status = StatusView.of(snapshot.withChecks(ark.node().checksElsewhere(snapshot)));
+        var status = view(snapshot.withChecks(ark.node().checksElsewhere(snapshot)));
         ark.print(
                 () -> before + text(snapshot, status),
                 () -> Json.document("ark.status/1", status),
                 () -> List.of(status.health().name().toLowerCase(Locale.ROOT).replace('_', '-')));
         return exit(status);
+    }
+
+    private StatusView view(ClusterSnapshot snapshot) {
+        var status = StatusView.of(snapshot);
+        return tag == null
+                ? status
+                : status.only(Hierarchies.of(
+                        snapshot.state(), Lookup.resource(snapshot, tag).tag()));
     }
 
     static Exit exit(StatusView status) {
@@ -92,7 +112,10 @@ public final class StatusCommand implements Callable<Integer> {
         if (by == null) {
             return text.text();
         }
-        var places = new PlacesText(snapshot, page);
+        var places = new PlacesText(
+                snapshot,
+                page,
+                status.resources().stream().map(row -> new Tag(row.tag())).toList());
         return text.heading() + "\n"
                 + switch (by) {
                     case NODE -> places.byNode();

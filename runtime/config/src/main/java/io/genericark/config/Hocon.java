@@ -1,4 +1,4 @@
-package io.genericark.shell.setup;
+package io.genericark.config;
 
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
@@ -7,16 +7,16 @@ import com.typesafe.config.ConfigValueType;
 import java.util.regex.Pattern;
 
 /** Values as people write them in a configuration file: with quotes only where they are needed. Pure. */
-final class Hocon {
+public final class Hocon {
     private static final Pattern PLAIN = Pattern.compile("(?!(null|true|false)$)[A-Za-z/](?!.*//)[A-Za-z0-9_./-]*");
 
     private Hocon() {}
 
-    static String text(String value) {
+    public static String text(String value) {
         return PLAIN.matcher(value).matches() ? value : ConfigUtil.quoteString(value);
     }
 
-    static String text(ConfigValue value) {
+    public static String text(ConfigValue value) {
         return value.valueType() == ConfigValueType.STRING
                 ? text(String.valueOf(value.unwrapped()))
                 : value.render(ConfigRenderOptions.concise());

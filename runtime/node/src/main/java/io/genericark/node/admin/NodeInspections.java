@@ -1,0 +1,84 @@
+package io.genericark.node.admin;
+
+import io.genericark.kitclient.protocol.AnswerText;
+import io.genericark.admin.AdminReply;
+import io.genericark.admin.AdminReply.Failure;
+import io.genericark.admin.AdminRequest;
+import io.genericark.core.NodeId;
+import io.genericark.core.resource.Action;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.checks.PreflightMonitor;
+import io.genericark.node.checks.StandbyPreflights;
+import io.genericark.node.common.ReplicatedState;
+import io.genericark.node.execution.KitAnswers;
+import io.genericark.node.execution.KitDiagnostics;
+import io.genericark.node.execution.KitHosts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Has this node's kits check resources, without changing anything. Blocks as long as the kits do. */
+record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, PreflightMonitor preflights) {
+    AdminReply inspect(AdminRequest.Inspect inspect) {
+        var state = replicatedState.state();
+        var resource = state.resources().get(inspect.tag());
+        if (resource == null) {
+            return new AdminReply.Failed(
+                    Failure.NOT_FOUND, "there is no resource " + inspect.tag() + "; see: ark resource list");
+        }
+        var action = switch (inspect.inspection()) {
+            case QUICK_CHECK -> KitAction.QUICK_CHECK;
+            case DEEP_CHECK -> KitAction.DEEP_CHECK;
+            case PLAN -> KitAction.PLAN;
+            case PREFLIGHT -> KitAction.PREFLIGHT;
+            case TRACE -> KitAction.TRACE;
+            case SNAPSHOT -> KitAction.SNAPSHOT;
+        };
+        var parameters = switch (inspect.inspection()) {
+            case QUICK_CHECK, DEEP_CHECK, TRACE, SNAPSHOT ->
+                state.placementOf(inspect.tag()).parametersOn(self, resource);
+            case PLAN, PREFLIGHT -> resource.parametersOn(self); // of the next restore
+        };
+        var timeoutMillis = action == KitAction.DEEP_CHECK || action == KitAction.SNAPSHOT
+                ? resource.policy().timeoutMillis(Action.RESTORE)
+                : resource.policy().timeoutMillis(Action.QUICK_CHECK);
+        try {
+            var answer = kitHosts.inspect(
+                            inspect.tag().value(), resource.id(), resource.kit(), action, parameters, timeoutMillis)
+                    .get(timeoutMillis + 5_000, TimeUnit.MILLISECONDS);
+            var isTraced = action == KitAction.TRACE && answer.outcome() == Outcome.OK;
+            var summary = isTraced
+                    ? TraceSummary.of(
+                            inspect.tag(), state.placementOf(inspect.tag()).owner(), self, answer.traces())
+                    : answer.reason() + answer.warning();
+            return new AdminReply.Inspected(
+                    answer.outcome().name(),
+                    summary,
+                    AnswerText.lines(answer),
+                    StandbyPreflights.resolved(state, inspect.tag(), self, answer.findings()),
+                    answer.traces());
+        } catch (ExecutionException | TimeoutException e) {
+            return new AdminReply.Failed(
+                    Failure.UNAVAILABLE,
+                    inspect.tag() + " was not checked: " + KitAnswers.whyMissing(e)
+                            + ". Next: try again, or ark status");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new AdminReply.Failed(Failure.UNAVAILABLE, "the node is stopping");
+        }
+    }
+
+    AdminReply examine(AdminRequest.Scope scope) {
+        try {
+            return new AdminReply.Examined(
+                    preflights.now(scope == AdminRequest.Scope.ALL ? r -> true : preflights::usesAws));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new AdminReply.Failed(Failure.UNAVAILABLE, "the node is stopping");
+        }
+    }
+}

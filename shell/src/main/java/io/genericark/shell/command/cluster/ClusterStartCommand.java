@@ -1,0 +1,92 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeRole;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.command.completion.NodeNames;
+import io.genericark.shell.dryrun.ClusterStop;
+import io.genericark.shell.line.WrittenCommand;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.Names;
+import io.genericark.shell.view.Progress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "start",
+        description = {
+            "Starts the services that ark cluster stop has stopped, each on its best node.",
+            "Ends the standby and the maintenance of all nodes."
+        })
+final class ClusterStartCommand extends Subcommand implements Callable<Integer> {
+    @Option(
+            names = "--except",
+            paramLabel = "NODE",
+            split = ",",
+            completionCandidates = NodeNames.class,
+            description = "leave these nodes as they are")
+    private List<NodeId> except = new ArrayList<>();
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var snapshot = ark().node().snapshot();
+        Plans.requireQuorum(snapshot);
+        except.forEach(node -> Lookup.node(snapshot, node));
+        var state = snapshot.state();
+        var start = ClusterStop.start(state, except, snapshot.nowMillis());
+        if (start.commands().isEmpty()) {
+            return new CommandSubmitter(ark())
+                    .unchanged(
+                            "no node has to leave standby. To start a resource that was stopped: ark resource start TAG");
+        }
+        state.nodes().values().stream()
+                .filter(node -> node.role() == NodeRole.VOTER
+                        && node.presence() != MembershipState.JOINED
+                        && !except.contains(node.id()))
+                .forEach(node ->
+                        ark().tell(Message.of("warning: {} does not run, so no service starts there", node.id())));
+        var rest = rest(start.held());
+        if (!start.held().isEmpty()) {
+            // said beforehand, because a command that is killed says nothing
+            ark().tell(Message.of(
+                    "note: held back until all nodes are online: {}. If this command is interrupted: {}",
+                    Names.of(start.held()),
+                    rest));
+        }
+        var services = ClusterStop.services(state, Hierarchies.all(state));
+        return new CommandSubmitter(ark()).all(start.commands(), Message.of(rest), wait, now -> started(now, services));
+    }
+
+    private String rest(List<Tag> held) {
+        var again = new WrittenCommand("ark", "cluster", "start");
+        except.forEach(node -> again.option("--except", node.value()));
+        return again
+                + held.stream()
+                        .map(tag -> "; " + new WrittenCommand("ark", "resource", "start", tag.value()))
+                        .collect(Collectors.joining());
+    }
+
+    private static Progress started(ClusterSnapshot snapshot, List<Tag> services) {
+        return services.isEmpty()
+                ? new Progress.Done("the nodes are online; there is no service to start")
+                : Progress.all(services.stream()
+                        .map(tag -> Progress.toService(snapshot, tag, null))
+                        .toList());
+    }
+}

@@ -1,0 +1,125 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.Message;
+import io.genericark.core.health.ReleaseProblems;
+import io.genericark.core.health.ServiceProblems;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
+import io.genericark.shell.command.common.CommandSubmitter;
+import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.WaitOptions;
+import io.genericark.shell.dryrun.ClusterStop;
+import io.genericark.shell.dryrun.Step;
+import io.genericark.shell.render.PlanText;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.Names;
+import io.genericark.shell.view.Progress;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "stop",
+        description = {
+            "Stops all services by putting all nodes into standby; asks first.",
+            "ark keeps running. The services stay stopped until ark cluster start, also after a reboot."
+        })
+final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
+    @Option(names = "--yes", description = "do not ask")
+    private boolean yes;
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var snapshot = ark().node().snapshot();
+        var commands = ClusterStop.stop(snapshot.state());
+        var stops = Plans.steps(snapshot, commands).stream()
+                .filter(step -> step.kind() == Step.Kind.REMOVE)
+                .toList();
+        requireProtected(snapshot);
+        if (!yes && !stops.isEmpty()) {
+            ark().tell(PlanText.of(stops, ark().console().page()).stripTrailing());
+            var refused = new Plans(ark()).ask("Stop all services?");
+            if (refused.isPresent()) {
+                return refused.get().code();
+            }
+            commands = ClusterStop.stop(ark().node().snapshot().state()); // owners may have changed meanwhile
+        }
+        var drained = snapshot.state().nodes().values().stream()
+                .filter(node -> node.role() == NodeRole.VOTER && node.mode() == NodeMode.STANDBY)
+                .map(node -> node.id().value())
+                .toList();
+        if (!drained.isEmpty() && !commands.isEmpty()) {
+            ark().tell(Message.of(
+                    "note: in standby already: {}. To keep that when you start again: ark cluster start --except {}",
+                    Names.of(drained),
+                    String.join(",", drained)));
+        }
+        return CommandSubmitter.afterReview(ark())
+                .all(
+                        commands,
+                        Message.of("repeat the command; to undo it: ark cluster start"),
+                        wait,
+                        ClusterStopCommand::stopped);
+    }
+
+    /** Only its own node could stop such a service. */
+    private static void requireProtected(ClusterSnapshot snapshot) {
+        for (var hierarchy : Hierarchies.withPlacement(snapshot.state(), each -> each.phase() == Phase.UNPROTECTED)) {
+            throw new CommandFailure(
+                    Exit.REFUSED,
+                    Message.of(
+                            "{}\nNothing was done.",
+                            ServiceProblems.unprotected(snapshot.view(), hierarchy.name())
+                                    .message()));
+        }
+    }
+
+    private static Progress stopped(ClusterSnapshot snapshot) {
+        if (!ClusterStop.stop(snapshot.state()).isEmpty()) {
+            return new Progress.Failed("another command has ended the standby of a node. Next: ark events");
+        }
+        var left = Hierarchies.all(snapshot.state()).stream()
+                .flatMap(each -> left(snapshot, each).stream())
+                .toList();
+        return left.isEmpty()
+                ? new Progress.Done("all services are stopped. To start them again: ark cluster start")
+                : Progress.all(left);
+    }
+
+    /** Empty when nothing of it can run any more. */
+    private static Optional<Progress> left(ClusterSnapshot snapshot, Hierarchy hierarchy) {
+        var state = snapshot.state();
+        var name = hierarchy.name();
+        var placement = state.placementOf(name);
+        for (var blocked : ReleaseProblems.blocked(state, name)) {
+            return Optional.of(new Progress.Failed(blocked.message()));
+        }
+        for (var node : state.nodes().values()) {
+            if (hierarchy.members().stream().anyMatch(node::mayRun)) {
+                return Optional.of(new Progress.Failed(
+                        Message.of("{} may still run on {}. Next: {}", name, node.id(), "ark status")));
+            }
+        }
+        if (placement.phase() == Phase.UNPROTECTED) {
+            return Optional.of(new Progress.Failed(
+                    ServiceProblems.unprotected(snapshot.view(), name).message()));
+        }
+        if (placement.owner() != null) {
+            return Optional.of(
+                    new Progress.Going(Message.of("{} is being removed on {}{}", name, placement.owner(), "")));
+        }
+        var awaited = ReleaseProblems.awaited(snapshot.view(), name);
+        return awaited.isEmpty() ? Optional.empty() : Optional.of(new Progress.Going(awaited));
+    }
+}

@@ -1,0 +1,86 @@
+package io.genericark.shell.command.common;
+
+import io.genericark.core.Message;
+import io.genericark.shell.render.Paint.Tone;
+import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.Exit;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Questions at the console. A wrong answer is explained, and asked for again; Ctrl-C and Ctrl-D end the command. */
+public final class Dialogue {
+    private final Ark ark;
+
+    public Dialogue(Ark ark) {
+        this.ark = ark;
+    }
+
+    /** A paragraph, after an empty line. */
+    public void explain(Message text) {
+        ark.tell("\n"
+                + ark.console().page().painted(Tone.PLAIN, ark.say(text), 0).stripTrailing());
+    }
+
+    /**
+     * Asks until the reader accepts the answer.
+     *
+     * @param byDefault what Enter alone means; not shown if empty
+     * @param reader throws a {@link CommandFailure} or an {@link IllegalArgumentException} that says what is wrong
+     */
+    public <T> T ask(Message question, String byDefault, Function<String, T> reader) {
+        while (true) {
+            var answer = line(ark.say(question) + (byDefault.isEmpty() ? ": " : " [" + byDefault + "]: "));
+            try {
+                return reader.apply(answer.isEmpty() ? byDefault : answer);
+            } catch (CommandFailure e) {
+                if (e.exit() == Exit.INTERRUPTED) {
+                    throw e;
+                }
+                object(e.message());
+            } catch (IllegalArgumentException e) {
+                object(Message.of(String.valueOf(e.getMessage())));
+            }
+        }
+    }
+
+    /** Enter means yes. */
+    public boolean agrees(Message question) {
+        return choice(ark.say(question) + " [Y/n] ").orElse(true);
+    }
+
+    /** Enter means no. */
+    public boolean wants(Message question) {
+        return choice(ark.say(question) + " [y/N] ").orElse(false);
+    }
+
+    private Optional<Boolean> choice(String prompt) {
+        while (true) {
+            switch (line(prompt).toLowerCase(Locale.ROOT)) {
+                case "" -> {
+                    return Optional.empty();
+                }
+                case "y", "yes" -> {
+                    return Optional.of(true);
+                }
+                case "n", "no" -> {
+                    return Optional.of(false);
+                }
+                default -> object(Message.of("answer y or n"));
+            }
+        }
+    }
+
+    private String line(String prompt) {
+        return ark.console()
+                .person()
+                .ask(prompt)
+                .orElseThrow(() -> new CommandFailure(Exit.INTERRUPTED, "nothing was done"))
+                .strip();
+    }
+
+    private void object(Message why) {
+        ark.tell(
+                "  " + ark.console().page().painted(Tone.PLAIN, ark.say(why), 2).stripTrailing());
+    }
+}

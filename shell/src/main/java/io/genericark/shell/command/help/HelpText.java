@@ -1,0 +1,139 @@
+package io.genericark.shell.command.help;
+
+import io.genericark.shell.command.help.CommandHelp.Argument;
+import io.genericark.shell.render.Columns;
+import io.genericark.shell.render.Language;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.render.Paint.Tone;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The help as text. Lines are wrapped between words, never cut. Pure. */
+public final class HelpText {
+    /** The launcher starts these; the grammar does not have them. */
+    public static final List<String> PROGRAMS = List.of("agent", "demo");
+
+    private static final int WITHOUT_TERMINAL = 80;
+    private static final int WIDEST = 100;
+    /** The text of a longer label begins on the next line. */
+    private static final int LONGEST_LABEL = 36;
+
+    private static final List<Argument> EVERY_DAY = List.of(
+            new Argument("ark resource create", "create a service; asks for everything"),
+            new Argument("ark resource start|stop|restart TAG", "start, stop or restart it"),
+            new Argument("ark resource move TAG [NODE]", "move it to another node"),
+            new Argument("ark agent --config FILE", "run a node without systemd"),
+            new Argument("ark demo", "watch a failover on this machine"));
+    private static final List<Argument> MORE = List.of(
+            new Argument("ark help COMMAND", "its subcommands and options"),
+            new Argument("ark help all", "what each command does"),
+            new Argument("ark help shell", "interactive shell, scripts, exit codes"),
+            new Argument("ark help pcs|crm|lkcli", "the commands for those of other tools"));
+
+    private final Page page;
+    private final Language language;
+
+    public HelpText(Page terminal) {
+        var width = terminal.width() == Page.UNLIMITED ? WITHOUT_TERMINAL : Math.min(terminal.width(), WIDEST);
+        language = terminal.language();
+        page = new Page(width, terminal.paint(), terminal.branches(), language);
+    }
+
+    /** The help of a command. That of {@code ark} itself fits 24 lines of 80 columns. */
+    public String of(CommandSpec command) {
+        var help = new CommandHelp(command, language);
+        if (command.parent() == null) {
+            return overview(help);
+        }
+        var general = help.of(command.root()).arguments().stream()
+                .map(Argument::label)
+                .map(label -> label.replaceFirst(", --\\w+", ""));
+        return heading(help)
+                + section(columns(help.arguments()))
+                + section(subcommands(help))
+                + section(
+                        help.arguments().isEmpty()
+                                ? ""
+                                : paragraph(language.text(
+                                        "For all commands: {}", general.collect(Collectors.joining(", ")))))
+                + section(lines(help.notes()));
+    }
+
+    /** The text of {@code ark help NAME}, if the name is that of a topic. */
+    public Optional<String> topic(CommandSpec root, String name) {
+        var help = new CommandHelp(root, language);
+        return switch (name) {
+            case "all" -> Optional.of(subcommands(help));
+            case "shell" -> Optional.of(lines(help.notes()) + section(columns(help.arguments())));
+            default ->
+                OtherTools.named(name)
+                        .map(rows -> columns(rows.stream()
+                                .map(row -> new Argument(row.words(), String.join("\n", row.ours())))
+                                .toList()));
+        };
+    }
+
+    private String overview(CommandHelp root) {
+        var tasks = Task.of(root.command()).stream()
+                .map(task -> new Argument(language.text(task.title()), String.join(", ", task.commands())))
+                .toList();
+        var examples = Stream.concat(EVERY_DAY.stream(), MORE.stream())
+                .map(row -> new Argument(row.label(), language.text(row.meaning())))
+                .toList();
+        return heading(root) + section(columns(tasks)) + section(columns(examples));
+    }
+
+    private String heading(CommandHelp help) {
+        return paragraph(language.text("Usage: ") + help.usage()) + paragraph(help.description());
+    }
+
+    private String subcommands(CommandHelp parent) {
+        var longest = parent.command().subcommands().keySet().stream()
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+        var text = new StringBuilder();
+        for (var task : Task.of(parent.command())) {
+            text.append(page.painted(Tone.HEADING, language.text(task.title()) + ":", 0));
+            task.below(parent.command())
+                    .forEach(each -> text.append(
+                            row(new Argument(each.name(), parent.of(each).summary()), longest)));
+        }
+        return text.toString();
+    }
+
+    private String columns(List<Argument> rows) {
+        var room = Math.min(LONGEST_LABEL, page.width() / 2);
+        var longest = rows.stream()
+                .mapToInt(row -> Columns.of(row.label()))
+                .filter(width -> width <= room)
+                .max()
+                .orElse(0);
+        return rows.stream().map(row -> row(row, longest)).collect(Collectors.joining());
+    }
+
+    private String row(Argument row, int labelColumns) {
+        var indent = " ".repeat(labelColumns + 4);
+        var gap = labelColumns - Columns.of(row.label());
+        return "  " + row.label() + (gap < 0 ? "\n" + indent : " ".repeat(gap + 2))
+                + row.meaning()
+                        .lines()
+                        .map(line -> page.painted(Tone.PLAIN, line, indent.length()))
+                        .collect(Collectors.joining(indent));
+    }
+
+    private String lines(String text) {
+        return text.lines().map(this::paragraph).collect(Collectors.joining());
+    }
+
+    private String paragraph(String text) {
+        return page.painted(Tone.PLAIN, text, 0);
+    }
+
+    private static String section(String text) {
+        return text.isEmpty() ? "" : "\n" + text;
+    }
+}

@@ -1,0 +1,91 @@
+package io.genericark.shell.command.help;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The words of pcs, crm and lkcli, and the commands of ark for them: {@code other-tools.txt}. */
+final class OtherTools {
+    /** Those that stand for a name, which the other tools give in the same order. */
+    private static final Set<String> NAMES = Set.of("TAG", "NODE");
+
+    private static final List<Row> ROWS = read();
+
+    private OtherTools() {}
+
+    /** @param ours each begins with {@code ark} */
+    record Row(List<String> tools, String words, List<String> ours) {
+        private List<String> typed() {
+            return split(words, " ");
+        }
+    }
+
+    private static List<Row> read() {
+        try (var in = Objects.requireNonNull(OtherTools.class.getResourceAsStream("other-tools.txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> split(line, "\\|"))
+                    .map(cells -> new Row(
+                            split(cells.get(0), " "),
+                            cells.get(1),
+                            split(cells.get(2), ";").stream()
+                                    .map("ark "::concat)
+                                    .toList()))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the words of other tools", e);
+        }
+    }
+
+    private static List<String> split(String text, String separator) {
+        return Stream.of(text.split(separator, -1)).map(String::strip).toList();
+    }
+
+    static List<Row> all() {
+        return ROWS;
+    }
+
+    /** Empty if there is no such tool. */
+    static Optional<List<Row>> named(String tool) {
+        return Optional.of(
+                        ROWS.stream().filter(row -> row.tools().contains(tool)).toList())
+                .filter(rows -> !rows.isEmpty());
+    }
+
+    /** The commands for a line, with its names filled in where they fit; none if it does not begin with known words. */
+    static List<String> commandsFor(List<String> line) {
+        return ROWS.stream()
+                .filter(row -> Collections.indexOfSubList(line, row.typed()) == 0)
+                .max(Comparator.comparingInt(row -> row.typed().size()))
+                .map(row -> filled(row.ours(), line.subList(row.typed().size(), line.size())))
+                .orElse(List.of());
+    }
+
+    private static List<String> filled(List<String> commands, List<String> names) {
+        var fitting = commands.stream()
+                .flatMap(command -> filled(command, names).stream())
+                .toList();
+        return fitting.isEmpty() || names.stream().anyMatch(name -> !name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]*"))
+                ? commands
+                : fitting;
+    }
+
+    private static Optional<String> filled(String command, List<String> names) {
+        var left = new ArrayDeque<>(names);
+        var words = new ArrayList<String>();
+        for (var word : split(command, " ")) {
+            words.add(NAMES.contains(word) && !left.isEmpty() ? left.removeFirst() : word);
+        }
+        return left.isEmpty() ? Optional.of(String.join(" ", words)) : Optional.empty();
+    }
+}

@@ -1,0 +1,63 @@
+package io.genericark.shell.command.help;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Commands that serve one purpose, as the help groups them. */
+record Task(String title, List<String> commands) {
+    private static final Map<String, List<Task>> BY_PARENT = Map.of(
+            "ark",
+            List.of(
+                    task("See the state", "status why quorum data ui"),
+                    task("Start, stop, move", "restore remove switchover apply failover"),
+                    task("Define services", "resource kit plugin vip import"),
+                    task("Manage the cluster", "node cluster store config alert"),
+                    task("Check in advance", "doctor rehearse simulate"),
+                    task("Look back", "history events logs audit report support-bundle"),
+                    task("Set up", "init agent demo completion version help")),
+            "ark resource",
+            List.of(
+                    task("See the state", "list show tree"),
+                    task("Start, stop, move", "start stop restart move maintenance clear"),
+                    task("Define services", "create set unset depend undepend extend unextend delete"),
+                    task("Check now", "check preflight plan")),
+            "ark node",
+            List.of(
+                    task("See the state", "list show"),
+                    task("Work on a machine", "drain standby resume maintenance"),
+                    task("Change the members", "add replace remove set"),
+                    task("After a failure", "fence confirm-lost released")),
+            "ark cluster",
+            List.of(
+                    task("All services", "stop start maintenance"),
+                    task("Definition and backup", "export apply backup restore"),
+                    task("Manage the cluster", "set upgrade key"),
+                    task("After a failure", "recover form")));
+
+    private static Task task(String title, String commands) {
+        return new Task(title, List.of(commands.split(" ", -1)));
+    }
+
+    /** All subcommands. Those of no task come last, under a general title. */
+    static List<Task> of(CommandSpec parent) {
+        var tasks = new ArrayList<>(BY_PARENT.getOrDefault(parent.qualifiedName(), List.of()));
+        var others = new ArrayList<>(parent.subcommands().keySet());
+        tasks.forEach(task -> others.removeAll(task.commands()));
+        if (!others.isEmpty()) {
+            tasks.add(new Task("Commands", others));
+        }
+        return tasks;
+    }
+
+    /** Its commands that the grammar has. */
+    List<CommandSpec> below(CommandSpec parent) {
+        return commands.stream()
+                .flatMap(name -> Stream.ofNullable(parent.subcommands().get(name)))
+                .map(CommandLine::getCommandSpec)
+                .toList();
+    }
+}

@@ -1,0 +1,116 @@
+package io.genericark.shell.dryrun;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.state.NodeRole;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The commands that stop all services, and start them again. Pure.
+ *
+ * <p>A stop puts every node into standby. The resources stay wanted, so the replicated state remembers what to start. Both lists follow from
+ * the state alone: after an interruption, a new list continues the old one or undoes it.
+ */
+public final class ClusterStop {
+    private ClusterStop() {}
+
+    /**
+     * The commands of a start.
+     *
+     * @param held the services that the commands remove first and restore last
+     */
+    public record Start(List<Command> commands, List<Tag> held) {}
+
+    /** No node can take a service when the first owner goes into standby, so nothing moves. */
+    public static List<Command> stop(ClusterState state) {
+        var owners = Hierarchies.all(state).stream()
+                .flatMap(each -> Stream.ofNullable(state.placementOf(each.key()).owner()))
+                .toList();
+        var commands = new ArrayList<Command>();
+        var last = new ArrayList<NodeId>();
+        for (var node : state.nodes().values()) {
+            if (node.role() == NodeRole.VOTER && node.mode() != NodeMode.STANDBY) {
+                if (owners.contains(node.id())) {
+                    last.add(node.id());
+                } else {
+                    commands.add(new Command.SetMode(node.id(), NodeMode.STANDBY));
+                }
+            }
+        }
+        // in maintenance, a node keeps what it has and takes nothing
+        last.stream().skip(1).forEach(node -> commands.add(new Command.SetMode(node, NodeMode.MAINTENANCE)));
+        last.forEach(node -> commands.add(new Command.SetMode(node, NodeMode.STANDBY)));
+        return commands;
+    }
+
+    /**
+     * Nodes come online one by one, and the first would take every service. So that is the node with the most, and services that belong on
+     * another node are held back until all are online.
+     */
+    public static Start start(ClusterState state, Collection<NodeId> except, long atMillis) {
+        var nodes = state.nodes().values().stream()
+                .filter(node ->
+                        node.role() == NodeRole.VOTER && node.mode() != NodeMode.ONLINE && !except.contains(node.id()))
+                .map(ClusterNode::id)
+                .toList();
+        var waiting = Hierarchies.all(state).stream()
+                .filter(each ->
+                        state.anyWanted(each) && state.placementOf(each.key()).phase() == Phase.OUT)
+                .toList();
+        var best = after(state, holding(state, waiting, nodes), atMillis);
+        var owners = waiting.stream()
+                .flatMap(each -> Stream.ofNullable(best.placementOf(each.key()).owner()))
+                .toList();
+        var order = nodes.stream()
+                .sorted(Comparator.comparingInt(node -> -Collections.frequency(owners, node)))
+                .toList();
+        var unheld = after(state, holding(state, List.of(), order), atMillis);
+        var held = waiting.stream()
+                .filter(each -> {
+                    // what would not start anyway, such as after a rejected failover, is not restored either
+                    var owner = unheld.placementOf(each.key()).owner();
+                    var better = best.placementOf(each.key()).owner();
+                    return owner != null && better != null && !owner.equals(better);
+                })
+                .toList();
+        return new Start(holding(state, held, order), services(state, held));
+    }
+
+    /** The wanted resources of these hierarchies that nothing wanted needs. */
+    public static List<Tag> services(ClusterState state, List<Hierarchy> hierarchies) {
+        return hierarchies.stream()
+                .flatMap(each -> Hierarchies.wantedRoots(state, each).stream())
+                .toList();
+    }
+
+    private static List<Command> holding(ClusterState state, List<Hierarchy> held, List<NodeId> nodes) {
+        var commands = new ArrayList<Command>();
+        held.stream()
+                .flatMap(each -> each.members().stream())
+                .filter(tag -> Hierarchies.children(state, tag).isEmpty()
+                        && Objects.requireNonNull(state.resources().get(tag)).wanted())
+                .forEach(leaf -> commands.add(new Command.Remove(leaf)));
+        nodes.forEach(node -> commands.add(new Command.SetMode(node, NodeMode.ONLINE)));
+        services(state, held).forEach(tag -> commands.add(new Command.Restore(tag, null)));
+        return commands;
+    }
+
+    private static ClusterState after(ClusterState state, List<Command> commands, long atMillis) {
+        var dryRun = new DryRun(state, atMillis);
+        commands.forEach(dryRun::submit);
+        return dryRun.state();
+    }
+}
