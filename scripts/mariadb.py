@@ -244,6 +244,10 @@ class Status:
     def has(self, position: str) -> bool:
         return includes(self.history, position)
 
+    def replicates(self, server_id: int) -> bool:
+        """For a primary, which its replicas may know by another address."""
+        return self.receives and self.applies and self.fields['Master_Server_Id'] == str(server_id)
+
     def follows(self, place: tuple[str, int]) -> bool:
         return self.source == place and self.receives and self.applies and self.acknowledges
 
@@ -990,10 +994,9 @@ class Replicated(Peer):
         }
 
     def replicas(self) -> dict[str, Status]:
-        """By their own account: the primary keeps the connection of a dead replica for minutes. They may know it by another address."""
+        """By their own account: the primary keeps the connection of a dead replica for minutes."""
         seen = {node: self.status_of(node) for node in self.others}
-        return {node: its for node, its in seen.items()
-                if its and its.receives and its.applies and its.fields['Master_Server_Id'] == str(self.server_id())}
+        return {node: its for node, its in seen.items() if its and its.replicates(self.server_id())}
 
     def registered(self) -> list[str]:
         """The nodes that are connected, also those that the resource is no longer extended to."""
@@ -1361,7 +1364,7 @@ class Primary(MemberBased):
         copies: list[Copy] = [{'node': self.ctx.node, 'state': 'current'}]
         for node in self.others:
             its = self.status_of(node)
-            if not its or not its.follows(self.members[self.ctx.node]):
+            if not its or not its.replicates(self.server_id()) or not its.acknowledges:
                 copies.append({'node': node, 'state': 'outdated', 'why': 'it does not follow the primary',
                                'next': f'check the member resource of {node} and the network: ark status'})
             elif its.complete:

@@ -410,7 +410,9 @@ export function lead(ctx) {
   const standbys = Object.keys(ctx.replication.addresses).filter((node) => node !== ctx.node).flatMap((node) => {
     const answer = call(ctx, place(ctx, node), [], { input: `INFO replication\nGET ${KEY}\n`, timeout: 2000 });
     const mark = parseMark(answer.stdout);
-    if (!follows(ctx, fields(answer.stdout), ctx.node) || mark?.identity !== mine.identity || mark.epoch !== mine.epoch) return [];
+    const its = fields(answer.stdout); // it may know this server by another address
+    if (its.master_link_status !== 'up' || its.master_replid !== info.master_replid) return [];
+    if (mark?.identity !== mine.identity || mark.epoch !== mine.epoch) return [];
     return [{ node, offset: mark.offset, caughtUp: mine.offset - mark.offset <= CAUGHT_UP_BYTES }];
   });
   return { position: mine, unit: 'bytes', acknowledgers: { nodes: [], count: 0 }, standbys };

@@ -178,11 +178,10 @@ class CommandLineTest {
 
         assertThat(ark("resource", "create", "vip", "--kit", "ec2-routetable", "--param", "vip=10.99.0.10")
                         .err())
-                .endsWith("cannot run there. Next, on each of these nodes: ark plugin install FILE\n");
+                .endsWith("cannot run there. Next: ark plugin install FILE --all-nodes\n");
         var push = ark("kit", "push", "ec2-routetable");
         assertThat(push.code()).isEqualTo(Exit.REFUSED.code());
-        assertThat(push.err())
-                .contains("only script kits can be pushed. Next, on each node without it: ark plugin install FILE");
+        assertThat(push.err()).contains("only script kits can be pushed. Next: ark plugin install FILE --all-nodes");
         for (var view : new String[][] {{"status"}, {"kit", "list", "--nodes"}}) {
             assertThat(ark(view).out())
                     .contains(

@@ -105,6 +105,14 @@ final class MariadbServers implements DatabaseServers {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Until the returned client or the server ends, a replica receives and does not apply. */
+    Process blockWrites(NodeId node) throws IOException {
+        return new ProcessBuilder(client(node, "root", "lock tables shop.t read; do sleep(3600)"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
     /** By their own account: a primary keeps the connection of a dead replica for minutes. */
     @Override
     public boolean isStreaming(NodeId primary, Set<NodeId> standbys) throws IOException, InterruptedException {

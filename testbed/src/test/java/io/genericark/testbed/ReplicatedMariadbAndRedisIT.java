@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One resource on nodes that begin without data: a switchover, the loss of the primary's machine, and its return. */
+/** One resource on nodes that begin without data: a switchover, the loss of the primary's machine, and its return. See also {@link MariadbFailuresIT}. */
 @org.junit.jupiter.api.Tag("long")
 class ReplicatedMariadbAndRedisIT {
     private static final Tag DB = new Tag("db");

@@ -10,7 +10,7 @@ import io.genericark.kithost.child.Children;
 import io.genericark.kithost.child.PrivateDirectory;
 import io.genericark.kithost.host.Catalogue;
 import io.genericark.kithost.host.Host;
-import io.genericark.kithost.script.KeptScripts;
+import io.genericark.kithost.script.KeptKits;
 import io.genericark.process.ControlGroupObstacle;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.ProcessMarker;
@@ -73,7 +73,7 @@ public final class KitHostMain {
                 settings.python(),
                 settings.work(),
                 adapters,
-                new KeptScripts(
+                new KeptKits(
                         settings.adapters().state().resolve("in-service"),
                         children,
                         settings.python(),

@@ -63,7 +63,7 @@ public enum Python {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException("this file needs python3, which is not in PATH;" + " install it"));
+                        new IllegalArgumentException("this file needs python3, which is not in PATH; install it"));
     }
 
     /** Whether the text of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */

@@ -14,8 +14,8 @@ import io.genericark.kithost.calls.HasNeeds;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.kithost.jar.JarKits;
-import io.genericark.kithost.script.InstalledScript;
-import io.genericark.kithost.script.KeptScripts;
+import io.genericark.kithost.script.InstalledKit;
+import io.genericark.kithost.script.KeptKits;
 import io.genericark.kithost.script.ScriptKits;
 import io.genericark.kithost.script.ShippedKits;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class Catalogue {
             Python python,
             Path work,
             Adapters adapters,
-            KeptScripts copies) {
+            KeptKits copies) {
         this.directory = scripts.own();
         this.wanted = scripts.wanted().stream().map(Catalogue::bare).collect(Collectors.toSet());
         this.scripts = new ScriptKits(directory, children, python, work.resolve("scripts"), this::isWanted);
@@ -129,7 +129,7 @@ public final class Catalogue {
     }
 
     /** Empty unless the name is that of a usable script or jar. Waits for the first load, and for one that may find the kit. */
-    Optional<InstalledScript> installed(String name) throws KitException {
+    Optional<InstalledKit> installed(String name) throws KitException {
         if (Adapters.isAdapted(name)) {
             return Optional.empty();
         }
@@ -139,7 +139,7 @@ public final class Catalogue {
         }
         return kits.containsKey(bare)
                 ? scripts.installed(bare)
-                        .or(() -> jars.find(bare).map(InstalledScript::ofJar))
+                        .or(() -> jars.find(bare).map(InstalledKit::ofJar))
                         .or(() -> shipped.flatMap(loaded -> loaded.installed(bare)))
                 : Optional.empty();
     }

@@ -6,9 +6,9 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
-import io.genericark.kithost.script.InstalledScript;
-import io.genericark.kithost.script.KeptScript;
-import io.genericark.kithost.script.KeptScripts;
+import io.genericark.kithost.script.InstalledKit;
+import io.genericark.kithost.script.KeptKit;
+import io.genericark.kithost.script.KeptKits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -43,16 +43,16 @@ final class KitsInService {
      *
      * @param failedKey of the installed version, if that has failed a check which the copy passed
      */
-    private record HeldBack(KeptScript kept, String failedKey) {}
+    private record HeldBack(KeptKit kept, String failedKey) {}
 
     private static final Set<KitAction> OF_A_RUNNING_SERVICE =
             Set.of(KitAction.QUICK_CHECK, KitAction.DEEP_CHECK, KitAction.DATA_CHECK);
 
     private final Catalogue catalogue;
-    private final KeptScripts copies;
+    private final KeptKits copies;
     private final Map<String, HeldBack> heldBack = new ConcurrentHashMap<>();
 
-    KitsInService(Catalogue catalogue, KeptScripts copies) {
+    KitsInService(Catalogue catalogue, KeptKits copies) {
         this.catalogue = catalogue;
         this.copies = copies;
     }
@@ -62,7 +62,7 @@ final class KitsInService {
         return heldBack.values().stream()
                 .map(HeldBack::kept)
                 .filter(kept -> kept.name().equals(kit))
-                .map(KeptScript::hash)
+                .map(KeptKit::hash)
                 .findFirst();
     }
 
@@ -71,7 +71,7 @@ final class KitsInService {
         if (request.action() == KitAction.RESTORE) {
             return call.with(forRestore(request, ctx));
         }
-        Optional<KeptScript> kept = request.epoch() > 0 || OF_A_RUNNING_SERVICE.contains(request.action())
+        Optional<KeptKit> kept = request.epoch() > 0 || OF_A_RUNNING_SERVICE.contains(request.action())
                 ? copies.of(request.tag()).filter(copy -> copy.name().equals(Catalogue.bare(request.kit())))
                 : Optional.empty();
         KitCall.Answer answer =
@@ -84,12 +84,12 @@ final class KitsInService {
 
     private RecoveryKit forRestore(ActionRequest request, KitContext ctx) throws KitException, InterruptedException {
         RecoveryKit found = catalogue.find(request.kit());
-        Optional<InstalledScript> installed = catalogue.installed(request.kit());
-        Optional<KeptScript> kept = installed.flatMap(version -> keep(request, ctx, version));
+        Optional<InstalledKit> installed = catalogue.installed(request.kit());
+        Optional<KeptKit> kept = installed.flatMap(version -> keep(request, ctx, version));
         if (kept.isEmpty()) {
             forget(request, ctx);
         }
-        Optional<RecoveryKit> usable = installed.flatMap(InstalledScript::kit);
+        Optional<RecoveryKit> usable = installed.flatMap(InstalledKit::kit);
         return usable.isEmpty() && kept.isPresent() ? kept.get().kit() : usable.orElse(found);
     }
 
@@ -97,11 +97,10 @@ final class KitsInService {
     private KitCall.Answer withoutCopy(ActionRequest request, KitContext ctx, Call call)
             throws KitException, InterruptedException {
         RecoveryKit found = catalogue.find(request.kit());
-        Optional<InstalledScript> installed = catalogue
+        Optional<InstalledKit> installed = catalogue
                 .installed(request.kit())
                 .filter(version -> version.kit().isPresent());
-        KitCall.Answer answer =
-                call.with(installed.flatMap(InstalledScript::kit).orElse(found));
+        KitCall.Answer answer = call.with(installed.flatMap(InstalledKit::kit).orElse(found));
         if ((isRegularCheck(request) && isGood(answer)) || follows(request, answer)) {
             installed.ifPresent(version -> keep(request, ctx, version));
         }
@@ -109,7 +108,7 @@ final class KitsInService {
     }
 
     /** The copy of a jar is no help once it cannot be loaded, as when its signer is no longer trusted. */
-    private KitCall.Answer inServiceIfTrusted(ActionRequest request, KitContext ctx, Call call, KeptScript kept)
+    private KitCall.Answer inServiceIfTrusted(ActionRequest request, KitContext ctx, Call call, KeptKit kept)
             throws KitException, InterruptedException {
         try {
             return inService(request, ctx, call, kept);
@@ -123,9 +122,9 @@ final class KitsInService {
         }
     }
 
-    private KitCall.Answer inService(ActionRequest request, KitContext ctx, Call call, KeptScript kept)
+    private KitCall.Answer inService(ActionRequest request, KitContext ctx, Call call, KeptKit kept)
             throws KitException, InterruptedException {
-        InstalledScript installed = catalogue.installed(request.kit()).orElse(null);
+        InstalledKit installed = catalogue.installed(request.kit()).orElse(null);
         if (installed == null) {
             String why = kept.isJar() ? "its jar is missing or refused" : catalogue.whyNotInstalled(request.kit());
             return withCopy(request, ctx, call, kept, why);
@@ -143,18 +142,18 @@ final class KitsInService {
                 : tryAction(request, ctx, call, kept, installed);
     }
 
-    private KitCall.Answer withCopy(ActionRequest request, KitContext ctx, Call call, KeptScript kept, String why)
+    private KitCall.Answer withCopy(ActionRequest request, KitContext ctx, Call call, KeptKit kept, String why)
             throws KitException, InterruptedException {
         holdBack(request, new HeldBack(kept, ""));
         if (request.action() == KitAction.QUICK_CHECK) {
-            KeptScript.registerReleaseStep(kept.kit(), ctx);
+            KeptKit.registerReleaseStep(kept.kit(), ctx);
             ctx.warn(warning(request, why));
         }
         return call.with(kept.kit());
     }
 
     private KitCall.Answer tryCheck(
-            ActionRequest request, KitContext ctx, Call call, KeptScript kept, InstalledScript installed)
+            ActionRequest request, KitContext ctx, Call call, KeptKit kept, InstalledKit installed)
             throws KitException, InterruptedException {
         RecoveryKit edited = installed.kit().orElseThrow();
         HeldBack before = heldBack.get(request.tag());
@@ -166,7 +165,7 @@ final class KitsInService {
         KitCall.Answer answer = call.with(edited);
         if (isGood(answer) || (answer.outcome() == Outcome.UNSUPPORTED && request.mayChange())) {
             if (isRegularCheck(request)) {
-                KeptScript.registerReleaseStep(edited, ctx);
+                KeptKit.registerReleaseStep(edited, ctx);
                 keep(request, ctx, installed);
             }
             return answer;
@@ -188,7 +187,7 @@ final class KitsInService {
     }
 
     private KitCall.Answer tryAction(
-            ActionRequest request, KitContext ctx, Call call, KeptScript kept, InstalledScript installed)
+            ActionRequest request, KitContext ctx, Call call, KeptKit kept, InstalledKit installed)
             throws KitException, InterruptedException {
         HeldBack held = heldBack.get(request.tag());
         if (held != null && List.of(installed.key(), hung(installed)).contains(held.failedKey())) {
@@ -202,12 +201,12 @@ final class KitsInService {
         return stops(request) && mayRetry ? call.with(kept.kit()) : answer;
     }
 
-    private static String hung(InstalledScript installed) {
+    private static String hung(InstalledKit installed) {
         return "hung " + installed.key();
     }
 
     private String warning(ActionRequest request, String why) {
-        boolean isJar = copies.of(request.tag()).filter(KeptScript::isJar).isPresent();
+        boolean isJar = copies.of(request.tag()).filter(KeptKit::isJar).isPresent();
         return "kit " + request.kit() + " has changed, and the previous version stays in use: " + why
                 + ". Next: " + (isJar ? "ark plugin list, ark plugin rollback PLUGIN" : "fix its files on this node")
                 + "; if the change is intended, take " + request.tag()
@@ -240,13 +239,13 @@ final class KitsInService {
         }
     }
 
-    private Optional<KeptScript> keep(ActionRequest request, KitContext ctx, InstalledScript installed) {
+    private Optional<KeptKit> keep(ActionRequest request, KitContext ctx, InstalledKit installed) {
         if (catalogue.isJarOfTheProject(request.kit())) {
             forget(request, ctx);
             return Optional.empty();
         }
         try {
-            KeptScript kept = copies.keep(request.tag(), Catalogue.bare(request.kit()), installed);
+            KeptKit kept = copies.keep(request.tag(), Catalogue.bare(request.kit()), installed);
             holdBack(request, null);
             return Optional.of(kept);
         } catch (IOException | UncheckedIOException e) {

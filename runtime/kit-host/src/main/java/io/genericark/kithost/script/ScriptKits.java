@@ -41,7 +41,7 @@ public final class ScriptKits {
     private final ScriptLoader loader;
     private final Map<String, LoadedScript> loaded = new TreeMap<>();
     private final Children children;
-    private final Map<String, InstalledScript> executables = new ConcurrentHashMap<>();
+    private final Map<String, InstalledKit> executables = new ConcurrentHashMap<>();
     /** Does not change during a load, which an action must not wait for. */
     private volatile List<LoadedScript> published = List.of();
 
@@ -117,15 +117,15 @@ public final class ScriptKits {
     }
 
     /** The script kit of this name that the last load has found, as it is now. */
-    public Optional<InstalledScript> installed(String name) {
+    public Optional<InstalledKit> installed(String name) {
         for (LoadedScript script : published) {
             FoundKit found = script.kit().orElse(null);
             if (found != null && found.kit().descriptor().name().equals(name)) {
                 if (!(found.kit() instanceof ExecutableKit)) {
-                    return Optional.of(InstalledScript.ofFunctions(found, script.copy()));
+                    return Optional.of(InstalledKit.ofFunctions(found, script.copy()));
                 }
-                InstalledScript now =
-                        InstalledScript.ofExecutables(found, script.copy(), children, executables.get(found.source()));
+                InstalledKit now =
+                        InstalledKit.ofExecutables(found, script.copy(), children, executables.get(found.source()));
                 executables.put(found.source(), now);
                 return Optional.of(now);
             }

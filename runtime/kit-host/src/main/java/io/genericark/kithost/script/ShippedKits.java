@@ -115,7 +115,7 @@ public final class ShippedKits {
     }
 
     /** The kit of this name that the last load has loaded, as it is now. */
-    public Optional<InstalledScript> installed(String name) {
+    public Optional<InstalledKit> installed(String name) {
         return scripts.installed(name);
     }
 

@@ -1,22 +1,18 @@
 package io.genericark.node.admin;
 
-import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Action;
-import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.checks.PreflightMonitor;
 import io.genericark.node.checks.StandbyPreflights;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.execution.KitAnswers;
-import io.genericark.node.execution.KitDiagnostics;
 import io.genericark.node.execution.KitHosts;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;

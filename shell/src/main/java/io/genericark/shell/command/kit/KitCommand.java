@@ -130,8 +130,7 @@ public final class KitCommand {
                     throw new CommandFailure(
                             Exit.REFUSED,
                             Message.of(
-                                    "{} is a kit of {}, and only script kits can be pushed. Next, on each node without it: ark"
-                                            + " plugin install FILE",
+                                    "{} is a kit of {}, and only script kits can be pushed. Next: ark plugin install FILE --all-nodes",
                                     name,
                                     kit.source()));
                 });

@@ -210,13 +210,13 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
                 .toList();
         if (!missing.isEmpty() && resource.kit().indexOf(':') < 0) {
             ark().tell(Message.of(
-                    "warning: kit {} is not installed on {}, so {} cannot run there. Next{}",
+                    "warning: kit {} is not installed on {}, so {} cannot run there. Next: {}",
                     row.kit(),
                     String.join(" ", missing),
                     resource.tag(),
                     LocalKits.isArchive(Path.of(kit.source()))
-                            ? ", on each of these nodes: ark plugin install FILE"
-                            : Message.of(": ark kit push {}", row.kit())));
+                            ? "ark plugin install FILE --all-nodes"
+                            : "ark kit push " + row.kit()));
         }
     }
 

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A version of a script kit or jar that resources are in service with, in a directory of {@link KeptScripts}. Thread-safe; blocks. */
-public final class KeptScript {
+/** A version of a script kit or jar that resources are in service with, in a directory of {@link KeptKits}. Thread-safe; blocks. */
+public final class KeptKit {
     private static final String SCRIPTS = "scripts";
     private static final String FACTS = "kit.properties";
 
@@ -39,7 +39,7 @@ public final class KeptScript {
     private @Nullable RecoveryKit kit;
 
     /** Reads what {@link #write} has written. */
-    KeptScript(Path directory, Children children, Python python, PluginDirectories plugins) throws IOException {
+    KeptKit(Path directory, Children children, Python python, PluginDirectories plugins) throws IOException {
         this.plugins = plugins;
         this.directory = directory;
         this.facts = new Properties();
@@ -50,7 +50,7 @@ public final class KeptScript {
     }
 
     /** Copies the whole scripts directory, because a kit may use any helper in it. */
-    static void write(Path directory, String name, InstalledScript installed) throws IOException {
+    static void write(Path directory, String name, InstalledKit installed) throws IOException {
         Path scripts = Files.createDirectories(directory).resolve(SCRIPTS);
         Path entry = scripts.resolve(String.valueOf(installed.entry().getFileName()));
         if (installed.isJar()) {
@@ -74,14 +74,14 @@ public final class KeptScript {
         facts.setProperty(
                 "parts",
                 installed.kit().isPresent()
-                        ? String.join(" ", InstalledScript.parts(installed.kit().get(), entry))
+                        ? String.join(" ", InstalledKit.parts(installed.kit().get(), entry))
                         : executables(entry));
         try (Writer out = Files.newBufferedWriter(directory.resolve(FACTS))) {
             facts.store(out, null);
         }
     }
 
-    private static void copyJar(InstalledScript installed, Path copy) throws IOException {
+    private static void copyJar(InstalledKit installed, Path copy) throws IOException {
         Files.createDirectories(copy.resolveSibling(""));
         if (!ContentHash.of(Files.copy(installed.snapshot(), copy)).equals(installed.hash())) {
             throw new IOException(installed.entry() + " was replaced after it had been loaded");
@@ -118,7 +118,7 @@ public final class KeptScript {
     }
 
     /** Whether this is the installed version. */
-    public boolean is(InstalledScript installed) {
+    public boolean is(InstalledKit installed) {
         return installed.key().equals(facts.getProperty("key"));
     }
 

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * The version of its script kit or jar that each resource is in service with. The copies are on disk, so they outlast the kit-host and the node.
  * Each version has a directory, whose {@code users} names the resources; it is deleted with the last of them. Thread-safe; blocks.
  */
-public final class KeptScripts {
-    private static final Logger LOG = LoggerFactory.getLogger(KeptScripts.class);
+public final class KeptKits {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptKits.class);
     private static final String USERS = "users";
     private static final String UNFINISHED = ".new";
 
@@ -32,7 +32,7 @@ public final class KeptScripts {
     private final Children children;
     private final Python python;
     private final PluginDirectories plugins;
-    private final Map<String, KeptScript> byTag = new HashMap<>();
+    private final Map<String, KeptKit> byTag = new HashMap<>();
     private boolean isRead;
 
     /**
@@ -40,7 +40,7 @@ public final class KeptScripts {
      *
      * @param directory on a file system that allows programs to run; created when needed
      */
-    public KeptScripts(Path directory, Children children, Python python, PluginDirectories plugins) {
+    public KeptKits(Path directory, Children children, Python python, PluginDirectories plugins) {
         this.plugins = plugins;
         this.directory = directory;
         this.children = children;
@@ -48,7 +48,7 @@ public final class KeptScripts {
     }
 
     /** Empty when the resource is not in service with a script kit. */
-    public synchronized Optional<KeptScript> of(String tag) {
+    public synchronized Optional<KeptKit> of(String tag) {
         read();
         return Optional.ofNullable(byTag.get(tag));
     }
@@ -61,7 +61,7 @@ public final class KeptScripts {
         for (String name : names(directory)) {
             try {
                 if (!name.equals(UNFINISHED)) {
-                    KeptScript version = new KeptScript(directory.resolve(name), children, python, plugins);
+                    KeptKit version = new KeptKit(directory.resolve(name), children, python, plugins);
                     names(version.directory().resolve(USERS))
                             .forEach(user -> byTag.put(URLDecoder.decode(user, UTF_8), version));
                 }
@@ -80,23 +80,23 @@ public final class KeptScripts {
     }
 
     /** From now on the resource is in service with this version. Repeatable. */
-    public synchronized KeptScript keep(String tag, String kit, InstalledScript installed) throws IOException {
+    public synchronized KeptKit keep(String tag, String kit, InstalledKit installed) throws IOException {
         read();
-        KeptScript version = byTag.values().stream()
+        KeptKit version = byTag.values().stream()
                 .filter(known -> known.name().equals(kit) && known.is(installed))
                 .findFirst()
                 .orElse(null);
         if (version == null) {
             Path unfinished = directory.resolve(UNFINISHED);
             Snapshots.delete(unfinished);
-            KeptScript.write(unfinished, kit, installed);
+            KeptKit.write(unfinished, kit, installed);
             Files.createDirectory(unfinished.resolve(USERS));
-            version = new KeptScript(
+            version = new KeptKit(
                     Files.move(unfinished, directory.resolve(UUID.randomUUID().toString())), children, python, plugins);
         }
         if (!version.equals(byTag.get(tag))) {
             Files.write(user(version, tag), new byte[0]);
-            KeptScript before = byTag.put(tag, version);
+            KeptKit before = byTag.put(tag, version);
             if (before != null) {
                 leave(before, tag);
             }
@@ -107,20 +107,20 @@ public final class KeptScripts {
     /** The resource is out of service. Repeatable. */
     public synchronized void forget(String tag) throws IOException {
         read();
-        KeptScript before = byTag.remove(tag);
+        KeptKit before = byTag.remove(tag);
         if (before != null) {
             leave(before, tag);
         }
     }
 
-    private void leave(KeptScript version, String tag) throws IOException {
+    private void leave(KeptKit version, String tag) throws IOException {
         Files.deleteIfExists(user(version, tag));
         if (!byTag.containsValue(version)) {
             Snapshots.delete(version.directory());
         }
     }
 
-    private static Path user(KeptScript version, String tag) {
+    private static Path user(KeptKit version, String tag) {
         return version.directory().resolve(USERS).resolve(URLEncoder.encode(tag, UTF_8));
     }
 }

@@ -26,35 +26,34 @@ import org.jspecify.annotations.Nullable;
  * @param kit empty when its executables cannot be used as they are
  * @param problem why not
  */
-public record InstalledScript(
+public record InstalledKit(
         Path entry, Path snapshot, String hash, String key, Optional<RecoveryKit> kit, String problem) {
 
-    static InstalledScript ofFunctions(FoundKit found, Path snapshot) {
-        return new InstalledScript(
+    static InstalledKit ofFunctions(FoundKit found, Path snapshot) {
+        return new InstalledKit(
                 Path.of(found.source()), snapshot, found.hash(), found.hash(), Optional.of(found.kit()), "");
     }
 
     /** The kit of a jar. */
-    public static InstalledScript ofJar(JarKits.LoadedJar jar) {
+    public static InstalledKit ofJar(JarKits.LoadedJar jar) {
         return ofFunctions(jar.found(), jar.archive());
     }
 
     /** Executables run in place, so they are read now: the last scan of the directory may be a second old. Blocks. */
-    static InstalledScript ofExecutables(
-            FoundKit found, Path snapshot, Children children, @Nullable InstalledScript before) {
+    static InstalledKit ofExecutables(FoundKit found, Path snapshot, Children children, @Nullable InstalledKit before) {
         Path entry = Path.of(found.source());
         String problem;
         try {
             String key = Programs.stamp(entry);
             Optional<RecoveryKit> known = before != null && before.key.equals(key) ? before.kit : Optional.empty();
             RecoveryKit kit = known.isPresent() ? known.get() : load(entry, children);
-            return new InstalledScript(entry, snapshot, found.hash(), key, Optional.of(kit), "");
+            return new InstalledKit(entry, snapshot, found.hash(), key, Optional.of(kit), "");
         } catch (NoSuchFileException e) {
             problem = e.getFile() + " is missing";
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             problem = String.valueOf(e.getMessage());
         }
-        return new InstalledScript(entry, snapshot, found.hash(), found.hash(), Optional.empty(), problem);
+        return new InstalledKit(entry, snapshot, found.hash(), found.hash(), Optional.empty(), problem);
     }
 
     private static RecoveryKit load(Path entry, Children children) {
@@ -95,7 +94,7 @@ public record InstalledScript(
      *
      * @throws InterruptedException when the action was stopped
      */
-    public Optional<String> objection(KeptScript inService) throws InterruptedException {
+    public Optional<String> objection(KeptKit inService) throws InterruptedException {
         if (kit.isEmpty()) {
             return Optional.of(problem);
         }
