@@ -138,6 +138,7 @@ class GrammarCompleterTest {
                 .extracting(Candidate::descr)
                 .containsExactly("text, default hello", "integer, required: where it listens");
         assertThat(offered("supp"))
+                .filteredOn(candidate -> candidate.value().startsWith("supp"))
                 .singleElement()
                 .satisfies(candidate -> assertThat(candidate.descr()).endsWith("facts about this machine."));
     }

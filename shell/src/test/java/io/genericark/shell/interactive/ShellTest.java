@@ -63,7 +63,7 @@ class ShellTest {
             shell.types("stat", TAB, ENTER).sees("Cluster demo");
             shell.types("resource tr", TAB, "w", TAB, ENTER).sees("web  ISP on node-a");
             shell.types("why n", TAB).sees("node-a").sees("node-b").sees("node-c");
-            shell.types("c", TAB, ENTER).sees("witness");
+            shell.types("c", TAB, ENTER).sees("node-c is online");
             shell.types("switchover w", TAB, "--to n", TAB, "--plan", ENTER).sees("node-b restores web");
         }
     }

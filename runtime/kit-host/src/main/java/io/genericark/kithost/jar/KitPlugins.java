@@ -83,7 +83,7 @@ final class KitPlugins extends JarPluginManager {
         return new CompoundPluginDescriptorFinder()
                 .add(new PropertiesPluginDescriptorFinder())
                 .add(new ManifestPluginDescriptorFinder() {
-                    /** Signing gives a zip a second manifest, which does not describe the plugin. */
+                    // Signing gives a zip a second manifest, which does not describe the plugin.
                     @Override
                     protected Manifest readManifestFromDirectory(Path zip) {
                         Path classes = zip.resolve("classes");

@@ -10,7 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SandboxedPythonTest {
-    private static final String KIT = """
+    private static List<LintFinding> findings(String description) {
+        var kit = """
             '''Does not call open(file) or os.system.'''
             import json, socket
             import subprocess  # os.listdir
@@ -18,11 +19,8 @@ class SandboxedPythonTest {
             TEMPLATE = open(__file__ + '.txt').read()
             def remove(ctx):
                 if ctx.exists('open(') and os.path.exists(PID_FILE): pass
-            """;
-
-    private static List<LintFinding> findings(String description) {
-        return SandboxedPython.findings(
-                Path.of("shop.py"), KIT.formatted(description).lines().toList());
+            """.formatted(description);
+        return SandboxedPython.findings(Path.of("shop.py"), kit.lines().toList());
     }
 
     @Test

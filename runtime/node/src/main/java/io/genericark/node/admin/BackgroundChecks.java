@@ -44,7 +44,7 @@ final class BackgroundChecks {
             result = CompletableFuture.supplyAsync(check, threads).exceptionally(this::crashed);
             checks.put(request, result);
         }
-        return result.getNow(new AdminReply.Pending());
+        return result.isDone() ? result.join() : new AdminReply.Pending();
     }
 
     private void makeRoom() {

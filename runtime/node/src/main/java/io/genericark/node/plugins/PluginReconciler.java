@@ -98,7 +98,7 @@ final class PluginReconciler {
 
     private void follow(String id, ClusterPlugin plugin, ClusterState state) throws InterruptedException {
         var before = Optional.ofNullable(statuses.get(id)).filter(last -> last.number() == plugin.number());
-        var backoff = before.map(Status::backoff).orElseGet(Backoff::new);
+        var backoff = before.isPresent() ? before.get().backoff() : new Backoff();
         if (backoff.skipsRound()) {
             return;
         }
