@@ -88,7 +88,7 @@ class InstalledScriptsIT {
 
         service.forEach(pid -> Signals.process(pid, Signals.Signal.KILL));
 
-        awaitAnswer(node, "history", "shop", "recovered");
+        awaitAnswer(node, "history", "recovery of shop on node-a: in service");
         awaitLine(node.log(), "shop is OSF", "connection refused");
         assertThat(service(node, "shop")).isNotEmpty().doesNotContainAnyElementsOf(service);
     }
