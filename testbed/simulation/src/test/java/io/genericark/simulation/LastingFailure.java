@@ -33,7 +33,8 @@ final class LastingFailure implements Invariant {
             return;
         }
         var failure = new LastingFailure();
-        for (var i = 0; i < 2 * PATIENCE_SECONDS && world.store.vote().of() != null; i++) {
+        // a late write of a dead process is noticed only at the next read, a minute later
+        for (var i = 0; i < 4 * PATIENCE_SECONDS && world.store.vote().of() != null; i++) {
             world.until(world.agenda.now() + World.SECOND);
         }
         if (world.store.vote().of() != null) {

@@ -193,10 +193,11 @@ final class ReplicatedDatabase implements Invariant {
         } else if (copy.role == DatabaseCopy.Role.PRIMARY && !machine.acting.works(TAG)) {
             linger(machine, copy);
         } else if (process != null && machine.acting.works(TAG)) {
+            // a process that has just started may know only an earlier term
             var told = process.view().cluster().replicationOf(TAG);
             if (told.isOn()
                     && (copy.role != DatabaseCopy.Role.PRIMARY
-                            || (copy.term != told.term() && machine.id.equals(told.primary())))) {
+                            || (copy.term < told.term() && machine.id.equals(told.primary())))) {
                 promote(machine, told);
             }
         }
