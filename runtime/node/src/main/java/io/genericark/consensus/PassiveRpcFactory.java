@@ -6,9 +6,7 @@ import org.apache.ratis.client.ClientFactory;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -17,8 +15,6 @@ import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
 /** Ratis' gRPC for all peers. A {@link PassiveVoter} gets its log by Ratis' plain, blocking appender. */
@@ -53,41 +49,12 @@ final class PassiveRpcFactory implements ServerFactory, ClientFactory {
         }
         // already used by the constructor of the appender, which accepts no other class
         GrpcServicesImpl own = Objects.requireNonNull(services, "the server has its services before it leads");
-        return new GrpcLogAppender(division, leader, follower) {
+        return new FollowerAppender(division, leader, follower) {
             @Override
             public GrpcServicesImpl getServerRpc() {
                 return own;
             }
-
-            // After a connection breaks, Ratis 3.3.0 does not wait even if it has nothing to send, and so spins.
-            @Override
-            public long getWaitTimeMs() {
-                return hasAppendEntries() ? super.getWaitTimeMs() : getHeartbeatWaitTimeMs();
-            }
-
-            @Override
-            public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
-                    throws RaftLogIOException {
-                AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-                return request == null ? null : committingOnlyWhatMatches(request);
-            }
         };
-    }
-
-    /**
-     * For a request without a previous entry, a follower of Ratis 3.3.0 commits one entry more than it was sent
-     * ({@code ServerImplUtils.effectiveCommitIndex}). If that one is stale, it refuses the leader's log from then on.
-     */
-    static AppendEntriesRequestProto committingOnlyWhatMatches(AppendEntriesRequestProto request) {
-        if (request.hasPreviousLog()) {
-            return request;
-        }
-        long lastSent = request.getEntriesCount() == 0
-                ? RaftLog.INVALID_LOG_INDEX
-                : request.getEntriesList().getLast().getIndex();
-        return request.toBuilder()
-                .setLeaderCommit(Math.min(request.getLeaderCommit(), lastSent))
-                .build();
     }
 
     @Override

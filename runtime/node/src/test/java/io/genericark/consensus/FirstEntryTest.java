@@ -29,7 +29,7 @@ class FirstEntryTest {
 
     @Test
     void aHeartbeatBeforeTheLeadersLogCommitsNothing() throws IOException {
-        assertThat(answerToTheLeadersLog(PassiveRpcFactory::committingOnlyWhatMatches))
+        assertThat(answerToTheLeadersLog(FollowerAppender::committingOnlyWhatMatches))
                 .isEqualTo(AppendResult.SUCCESS);
     }
 
