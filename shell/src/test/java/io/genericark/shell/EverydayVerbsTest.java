@@ -40,6 +40,21 @@ class EverydayVerbsTest extends WithWebService {
     }
 
     @Test
+    void aMoveOfAStoppedResourceMovesWhatRunsOfItsHierarchy() {
+        assertThat(ark("resource stop web --yes").code()).isZero();
+
+        assertThat(ark("resource move web --yes").out()).isEqualTo("vip is in service on node-b\n");
+    }
+
+    @Test
+    void aStartInAStoppedClusterSaysHowToStartThat() {
+        assertThat(ark("resource stop web --yes").code()).isZero();
+        assertThat(ark("cluster stop --yes").code()).isZero();
+
+        assertThat(ark("resource start web").err()).endsWith("Next: ark cluster start\n");
+    }
+
+    @Test
     void aStoppedResourceIsNotRestartedAlthoughItsChildRuns() {
         assertThat(ark("resource stop web --yes").code()).isZero();
 

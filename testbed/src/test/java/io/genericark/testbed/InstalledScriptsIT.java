@@ -100,6 +100,8 @@ class InstalledScriptsIT {
                 .contains("+ ctx.http(", "\"status\":200", "quickCheck: UNKNOWN", "at quickCheck (shop.js:8)");
         assertThat(ark(standby, "kit", "run", "shop", "restore", "--state", root + "/state"))
                 .contains("restore was not run: the cluster runs shop on node-a");
+        awaitAnswer(owner, "resource show shop", "has changed");
+        assertThat(owner.ark("kit", "push", "shop")).contains("nothing was pushed", "only its new quickCheck fails");
 
         Files.writeString(file, SHOP + "// fixed at night\n");
         awaitAnswer(owner, "history", "node-a has another version of kit shop");

@@ -29,7 +29,7 @@ public record ClusterView(ClusterState state, long nowMillis) {
         return nowMillis != NO_CLOCK;
     }
 
-    /** The state of a resource on its owner; without an owner, OSF if it failed on any node and is still wanted, or may still run. */
+    /** The state of a resource on its owner; without an owner, OSF if it failed on any node and is still wanted and barred there, or may still run. */
     public ResourceState stateOf(Tag tag) {
         var owner = state.placementOf(tag).owner();
         if (owner != null) {
@@ -37,7 +37,8 @@ public record ClusterView(ClusterState state, long nowMillis) {
         }
         var failed = state.nodes().keySet().stream()
                 .anyMatch(n -> state.statusOf(tag, n).state() == ResourceState.OSF);
-        var matters = isWanted(tag) || state.nodes().values().stream().anyMatch(node -> node.mayRun(tag));
+        var matters = (isWanted(tag) && !state.placementOf(tag).failedOn().isEmpty())
+                || state.nodes().values().stream().anyMatch(node -> node.mayRun(tag));
         return failed && matters ? ResourceState.OSF : ResourceState.OSU;
     }
 

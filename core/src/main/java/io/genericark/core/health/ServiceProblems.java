@@ -149,8 +149,7 @@ public final class ServiceProblems {
         if (FailoverQuestions.isOpen(state, hierarchy)) {
             return FailoverQuestions.next(hierarchy);
         }
-        if (state.nodes().values().stream()
-                .allMatch(node -> node.role() == NodeRole.WITNESS || node.mode() == NodeMode.STANDBY)) {
+        if (isClusterStopped(state)) {
             return Message.of("ark cluster start");
         }
         return FailoverLimits.onRequest(state, hierarchy)
@@ -210,5 +209,11 @@ public final class ServiceProblems {
                 // as it should be, or a problem of its hierarchy
             }
         }
+    }
+
+    /** As {@code ark cluster stop} leaves it. */
+    public static boolean isClusterStopped(ClusterState state) {
+        return state.nodes().values().stream()
+                .allMatch(node -> node.role() == NodeRole.WITNESS || node.mode() == NodeMode.STANDBY);
     }
 }

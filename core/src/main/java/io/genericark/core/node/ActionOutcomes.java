@@ -18,15 +18,15 @@ import java.util.TreeMap;
  *     and failed    In         checked again, Failed checked again, Failed checked again, Silent checked again, Failed
  *   when Adopted    In         NotIn: restore again  In with a warning     In with a warning     In with a warning
  *   when Unsure     In         NotIn: restore again  NotIn: restore again  NotIn: restore again  NotIn: restore again
- *   when Recovered  In         Failed                In with a warning     m in a row: Silent    In with a warning
+ *   when Recovered  In         checked again, Failed In with a warning     m in a row: Silent    In with a warning
  *   when Silent     In         as when In            Silent                Silent                Silent
  * recover           Recovered  Failed                Failed                Failed                Failed
  *   of a drift      In         In with a warning     In with a warning     In with a warning     In with a warning
  * remove            Out        Forced                Forced                Forced                Forced
  * </pre>
  *
- * The states are those of {@link LocalState}. What follows Restored is in {@link RestoredService}, what follows Silent in
- * {@link SilentService}, what follows Forced in {@link ResourceRemoval}. After a quickCheck with the outcome DRIFTED the resource is In
+ * The states are those of {@link LocalState}. What follows Restored is in {@link RestoredService}, what follows Recovered in
+ * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows Forced in {@link ResourceRemoval}. After a quickCheck with the outcome DRIFTED the resource is In
  * with a warning, and a recover follows. After a restore or recover with the outcome NOT_STARTED it has failed, and no remove follows.
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
  * deadline has TIMED_OUT.
@@ -58,7 +58,7 @@ final class ActionOutcomes {
             case RECOVER ->
                 local.state() instanceof LocalState.In in
                         ? repaired(step, resource, local, in, result)
-                        : recovered(local, result);
+                        : recovered(step, local, result);
         };
     }
 
@@ -131,8 +131,8 @@ final class ActionOutcomes {
     private static LocalResource checkFailed(NodeStep step, Resource resource, LocalResource local, String why) {
         var enough = resource.policy().failuresToAct();
         var failed = local.checkFailed(step.now, nextCheck(step, resource), enough, why);
-        if (local.state() instanceof LocalState.Recovered) {
-            return failed.failed(Action.QUICK_CHECK, why + " (recover did not help)");
+        if (local.state() instanceof LocalState.Recovered recovered) {
+            return RecoveredService.unconfirmed(step, local, recovered, failed, why);
         }
         return failed.failures() >= enough ? failed.failed(Action.QUICK_CHECK, why) : failed;
     }
@@ -159,13 +159,13 @@ final class ActionOutcomes {
         };
     }
 
-    private static LocalResource recovered(LocalResource local, ActionResult result) {
+    private static LocalResource recovered(NodeStep step, LocalResource local, ActionResult result) {
         var check = local.state() instanceof LocalState.Failed failed ? failed.action() : Action.QUICK_CHECK;
         var reason = result.reason() + "; " + check.word() + " before that: "
                 + local.state().reason();
         return switch (result.outcome()) {
-            case OK -> local.with(new LocalState.Recovered("recovered on the same node; verifying"));
-            case CANCELLED -> local.with(new LocalState.Recovered("recover was cancelled"));
+            case OK -> RecoveredService.of(step, local);
+            case CANCELLED -> RecoveredService.interrupted(step, local, "recover was cancelled");
             case UNSUPPORTED ->
                 local.state() instanceof LocalState.Silent
                         ? local.idle()
@@ -216,7 +216,7 @@ final class ActionOutcomes {
             case RECOVER ->
                 local.state() instanceof LocalState.In in
                         ? local.stillDrifted(step.now, nextCheck(step, resource), in.reason() + "; " + why)
-                        : local.with(new LocalState.Recovered(why));
+                        : RecoveredService.interrupted(step, local, why);
             case REMOVE ->
                 again
                         ? local.attempted().with(new LocalState.Unsure(why))

@@ -68,12 +68,12 @@ public record LocalResource(
         return switch (state) {
             case LocalState.In in -> in.nextCheckNanos();
             case LocalState.Restored restored -> restored.nextCheckNanos();
+            case LocalState.Recovered recovered -> recovered.nextCheckNanos();
             case LocalState.Silent silent -> silent.nextCheckNanos();
             case LocalState.Blocked blocked -> blocked.nextRemoveNanos();
             case LocalState.Out _,
                     LocalState.Unsure _,
                     LocalState.Adopted _,
-                    LocalState.Recovered _,
                     LocalState.NotIn _,
                     LocalState.Failed _,
                     LocalState.NotStarted _,

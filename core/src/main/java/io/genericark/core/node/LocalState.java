@@ -24,8 +24,12 @@ public sealed interface LocalState {
     /** It was left running while this node was stopped: a quickCheck shows whether it still does. */
     record Adopted(String reason) implements LocalState {}
 
-    /** A recover has ended: a quickCheck shows whether it helped. */
-    record Recovered(String reason) implements LocalState {}
+    /**
+     * A recover has ended: a quickCheck shows whether it helped.
+     *
+     * @param untilNanos until when a check that fails is repeated
+     */
+    record Recovered(long untilNanos, long nextCheckNanos, String reason) implements LocalState {}
 
     /** A check found it not in service, but a part of it may run: only a remove makes it {@code Out}. */
     record NotIn(String reason) implements LocalState {}

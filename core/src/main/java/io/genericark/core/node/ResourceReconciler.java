@@ -97,8 +97,13 @@ final class ResourceReconciler {
                     start(step, resource, Action.RESTORE, placement);
                 }
             }
-            case LocalState.Unsure _, LocalState.Adopted _, LocalState.Recovered _ -> {
+            case LocalState.Unsure _, LocalState.Adopted _ -> {
                 if (childrenIn) {
+                    start(step, resource, Action.QUICK_CHECK, placement);
+                }
+            }
+            case LocalState.Recovered recovered -> {
+                if (childrenIn && step.now >= recovered.nextCheckNanos()) {
                     start(step, resource, Action.QUICK_CHECK, placement);
                 }
             }

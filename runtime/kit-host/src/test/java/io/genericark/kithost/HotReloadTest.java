@@ -220,6 +220,18 @@ class HotReloadTest {
                                 + directory.resolve("scripts") + ", or for a kit in a jar: ark plugin install FILE");
     }
 
+    @Test
+    void aFileThatIsTakenForAKitIsToldWithWhatItLacks() throws IOException {
+        scripts = new ScriptFiles(directory);
+        scripts.file("other-names.js", "export function start() {}\n");
+        var plain = Files.writeString(directory.resolve("scripts/plain.sh"), "#!/bin/sh\n");
+        host = new HostUnderTest(directory);
+
+        assertThat(host.describe("other-names").reason())
+                .contains("other-names.js is not a kit", "export function restore");
+        assertThat(host.describe("plain").reason()).endsWith("it is not executable. Next: chmod +x " + plain);
+    }
+
     private void helpers(String word) {
         scripts.file("lib/prefix.mjs", "export const prefix = '" + word + "';\n");
         scripts.file("lib/later.mjs", "export const word = '" + word + "';\n");

@@ -1,6 +1,7 @@
 package io.genericark.authoring;
 
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
@@ -37,7 +38,9 @@ public final class KitChoice {
         Optional<RefusedFile> refused = refused(ready, name);
         return refused.isPresent()
                 ? refused.get().file() + " cannot be used: " + refused.get().reason()
-                : "there is no kit " + name + " in " + scripts + " or " + plugins + "; " + known(ready, scripts);
+                : IgnoredScript.why(scripts, bare(name))
+                        .orElseGet(() -> "there is no kit " + name + " in " + scripts + " or " + plugins + "; "
+                                + known(ready, scripts));
     }
 
     /** The file with this name that looks like a kit but was refused. */

@@ -10,6 +10,7 @@ import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.InconclusiveCheck;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
@@ -80,7 +81,9 @@ public sealed interface Progress {
                         ? new Going(waiting.get().message())
                         : new Failed(ProblemRow.advised(
                                 Message.of("{} is not in service on any node: {}", tag, whyOut(placement)),
-                                Message.of("ark why {}", tag)));
+                                ServiceProblems.isClusterStopped(state)
+                                        ? Message.of("ark cluster start")
+                                        : Message.of("ark why {}", tag)));
             }
             case RELEASING -> {
                 var blocked =
@@ -140,7 +143,16 @@ public sealed interface Progress {
                     snapshot.state().placementOf(tag).cause(),
                     tag));
         }
-        return new Done(Message.of("{} is in service on {}", tag, owner));
+        var done = Message.of("{} is in service on {}", tag, owner);
+        for (var member : members) {
+            var note = owner == null
+                    ? ""
+                    : snapshot.state().statusOf(member, owner).note();
+            if (InconclusiveCheck.isUnknown(note)) {
+                return new Done(Message.of("{}\nwarning: no check has confirmed {}: {}", done, member, note));
+            }
+        }
+        return new Done(done);
     }
 
     /** Until the resource and what needs it are out of service. */

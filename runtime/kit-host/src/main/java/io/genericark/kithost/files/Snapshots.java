@@ -34,10 +34,10 @@ public final class Snapshots {
     private int number;
 
     /**
-     * Creates no copy yet. The first copy deletes those of an earlier process.
+     * Creates no copy yet. The first copy deletes those of processes that have ended.
      *
      * @param source the directory to copy; need not exist
-     * @param directory the directory for copies; used only by this process
+     * @param directory the directory for copies; a kit-host that is being replaced still uses its own copies there
      */
     public Snapshots(Path source, Path directory) {
         this.source = source;
@@ -52,9 +52,11 @@ public final class Snapshots {
      */
     public Path take() throws IOException {
         if (number == 0) {
-            delete(directory);
+            deleteThoseOfEndedProcesses(directory);
         }
-        Path copy = directory.resolve(Integer.toString(++number));
+        number++;
+        Path copy = directory.resolve(ownPrefix() + number);
+        delete(copy); // an earlier process may have had the same id
         Files.createDirectories(directory);
         taken.add(copy);
         copyAll(source, copy);
@@ -112,6 +114,28 @@ public final class Snapshots {
             }
         }
         taken.retainAll(needed);
+    }
+
+    /** What the names of this process's copies begin with. */
+    public static String ownPrefix() {
+        return ProcessHandle.current().pid() + "-";
+    }
+
+    /** Deletes all copies in a directory but those with the prefix of a living process. */
+    public static void deleteThoseOfEndedProcesses(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Stream<Path> all = Files.list(directory)) {
+            for (Path copy : all.toList()) {
+                String name = String.valueOf(copy.getFileName());
+                if (!name.matches("\\d{1,18}-.*")
+                        || ProcessHandle.of(Long.parseLong(name.replaceFirst("-.*", "")))
+                                .isEmpty()) {
+                    delete(copy);
+                }
+            }
+        }
     }
 
     /** Deletes a copy, if it exists. */

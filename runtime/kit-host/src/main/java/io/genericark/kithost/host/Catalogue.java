@@ -4,6 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.PluginDirectories;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
@@ -71,7 +72,7 @@ public final class Catalogue {
      * @param scripts script kits; each load reads what has changed
      * @param plugins kit jars, read only by the first load: a new jar needs a new process
      * @param python the interpreter for Python files
-     * @param work the directory for copies of scripts; used only by this process
+     * @param work the directory for copies of scripts
      * @param adapters kits that are created on demand
      * @param copies of the script kits that resources are in service with
      */
@@ -247,6 +248,11 @@ public final class Catalogue {
     }
 
     private KitException unusable(String name, String bare) {
+        Optional<String> ignored = refusal(bare).isEmpty() ? IgnoredScript.why(directory, bare) : Optional.empty();
+        if (ignored.isPresent()) {
+            return new KitException(
+                    KitException.Kind.DENIED, "kit " + name + " cannot be used on this node", ignored.get(), "");
+        }
         return new KitException(
                 KitException.Kind.DENIED,
                 "kit " + name + " cannot be used on this node",

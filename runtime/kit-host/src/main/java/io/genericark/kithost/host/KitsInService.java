@@ -4,6 +4,7 @@ import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.HeldBackKit;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kithost.script.InstalledKit;
@@ -207,7 +208,7 @@ final class KitsInService {
 
     private String warning(ActionRequest request, String why) {
         boolean isJar = copies.of(request.tag()).filter(KeptKit::isJar).isPresent();
-        return "kit " + request.kit() + " has changed, and the previous version stays in use: " + why
+        return HeldBackKit.warning(request.kit()) + ": " + why
                 + ". Next: " + (isJar ? "ark plugin list, ark plugin rollback PLUGIN" : "fix its files on this node")
                 + "; if the change is intended, take " + request.tag()
                 + " out of service and restore it";

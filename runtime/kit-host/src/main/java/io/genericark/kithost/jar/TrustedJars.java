@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +41,7 @@ final class TrustedJars {
         if (shipped.contains(file)) {
             return JarContent.inPlace(file); // whoever can change it can change this program
         }
-        Path directory = Files.createTempDirectory(
-                PrivateDirectory.make(policy.copies()), ProcessHandle.current().pid() + "-");
+        Path directory = Files.createTempDirectory(PrivateDirectory.make(policy.copies()), Snapshots.ownPrefix());
         try {
             Path copy = Files.copy(file, directory.resolve(String.valueOf(file.getFileName())));
             if (!isAmong(copy, shipped)) {
@@ -130,17 +128,8 @@ final class TrustedJars {
     }
 
     private void deleteCopiesOfEndedProcesses() {
-        if (!Files.isDirectory(policy.copies())) {
-            return;
-        }
-        try (Stream<Path> all = Files.list(policy.copies())) {
-            for (Path directory : all.toList()) {
-                String pid = String.valueOf(directory.getFileName()).replaceFirst("-.*", "");
-                if (pid.matches("\\d{1,18}")
-                        && ProcessHandle.of(Long.parseLong(pid)).isEmpty()) {
-                    Snapshots.delete(directory);
-                }
-            }
+        try {
+            Snapshots.deleteThoseOfEndedProcesses(policy.copies());
         } catch (IOException e) {
             LOG.warn("cannot delete old copies of jars in {}: {}", policy.copies(), e.toString());
         }

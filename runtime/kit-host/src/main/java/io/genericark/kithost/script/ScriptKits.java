@@ -69,7 +69,7 @@ public final class ScriptKits {
     /**
      * For a directory that need not exist.
      *
-     * @param work the directory for copies of it; used only by this process
+     * @param work the directory for copies of it
      */
     public ScriptKits(Path directory, Children children, Python python, Path work) {
         this(directory, children, python, work, _ -> true);

@@ -25,6 +25,19 @@ class SnapshotsTest {
         assertThat(mode(copy.resolve("db/lib"))).isEqualTo("rwx------");
     }
 
+    @Test
+    void theCopiesOfAKitHostThatIsBeingReplacedStayAndThoseOfAnEndedOneGo(@TempDir Path home) throws Exception {
+        Path scripts = Files.createDirectories(home.resolve("scripts"));
+        long living = ProcessHandle.current().parent().orElseThrow().pid();
+        Path inUse = Files.createDirectories(home.resolve("copies/" + living + "-2"));
+        Path ofEnded = Files.createDirectories(home.resolve("copies/999999999-1"));
+
+        Path own = new Snapshots(scripts, home.resolve("copies")).take();
+
+        assertThat(inUse).isNotEqualTo(own).exists();
+        assertThat(ofEnded).doesNotExist();
+    }
+
     private static String mode(Path file) throws Exception {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }

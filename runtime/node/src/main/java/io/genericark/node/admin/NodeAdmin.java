@@ -21,7 +21,9 @@ import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.KitCompatibility;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.HeldBackKit;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.node.checks.DataMonitor;
 import io.genericark.node.common.ConsensusLog;
@@ -50,6 +52,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Answers administrators' requests. Blocks the connection's own thread, never the node's. */
 final class NodeAdmin implements AdminService {
@@ -204,6 +207,10 @@ final class NodeAdmin implements AdminService {
                     Failure.REFUSED,
                     source + " is not usable; fix it first: " + refused.get().reason());
         }
+        var harmful = whyHeldBack(push.name());
+        if (harmful.isPresent()) {
+            return failed(Failure.REFUSED, "nothing was pushed, because " + harmful.get());
+        }
         try {
             var files = files(ready, Path.of(source), push.helpers());
             var problem = PushRules.problem(push.name(), files);
@@ -211,6 +218,18 @@ final class NodeAdmin implements AdminService {
         } catch (IOException e) {
             return failed(Failure.REFUSED, "kit " + push.name() + " cannot be pushed: " + e.getMessage());
         }
+    }
+
+    /** The warning of a resource here that the kit's present files would harm. */
+    private Optional<String> whyHeldBack(String kit) {
+        var state = replicatedState.state();
+        return state.resources().values().stream()
+                .filter(resource -> KitCompatibility.bare(resource.kit()).equals(kit)
+                        && self.equals(state.placementOf(resource.tag()).owner()))
+                .flatMap(resource -> Stream.of(
+                                state.statusOf(resource.tag(), self).note())
+                        .filter(note -> HeldBackKit.isIn(note, resource.kit())))
+                .findFirst();
     }
 
     private static String whyMissing(AdminReply.KitList list) {

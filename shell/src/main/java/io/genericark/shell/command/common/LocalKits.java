@@ -3,6 +3,7 @@ package io.genericark.shell.command.common;
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.Scratch;
 import io.genericark.config.ArkConfig;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.kitclient.TrialHost;
 import io.genericark.kitclient.plugins.PluginDirectories;
@@ -83,11 +84,15 @@ public final class LocalKits {
         public KitInfo find() throws InterruptedException {
             var ready = load(Set.of(kit));
             return KitChoice.find(ready, kit)
-                    .orElseThrow(() -> new CommandFailure(
-                            Exit.NOT_FOUND,
-                            Message.of(
-                                    "{}. Next: ark kit lint {}", KitChoice.whyNot(ready, kit, scripts, plugins), kit)));
+                    .orElseThrow(() -> missing(KitChoice.whyNot(ready, kit, scripts, plugins), "ark kit lint " + kit));
         }
+    }
+
+    /** @param next what to type, unless the reason has its own advice */
+    public static CommandFailure missing(String why, String next) {
+        return new CommandFailure(
+                Exit.NOT_FOUND,
+                Diagnostic.hasAdvice(why) ? Message.of("{}", why) : Message.of("{}. Next: {}", why, next));
     }
 
     /** The place of a kit, given by its name or file. */

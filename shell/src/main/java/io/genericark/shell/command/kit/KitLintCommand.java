@@ -12,7 +12,6 @@ import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.render.KitLintText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,11 +117,8 @@ final class KitLintCommand implements Callable<Integer> {
         return KitChoice.find(ready, place.kit())
                 .map(KitInfo::source)
                 .or(() -> KitChoice.refused(ready, place.kit()).map(RefusedFile::file))
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.NOT_FOUND,
-                        Message.of(
-                                "{}. Next: ark kit new {}",
-                                KitChoice.whyNot(ready, place.kit(), place.scripts(), place.plugins()),
-                                KitChoice.bare(place.kit()))));
+                .orElseThrow(() -> LocalKits.missing(
+                        KitChoice.whyNot(ready, place.kit(), place.scripts(), place.plugins()),
+                        "ark kit new " + KitChoice.bare(place.kit())));
     }
 }

@@ -66,6 +66,8 @@ final class KitRunCommand implements Callable<Integer> {
             KitAction.PREFLIGHT,
             KitAction.STANDBY_CHECK,
             KitAction.DATA_CHECK);
+    private static final Map<String, String> OCF_WORDS =
+            Map.of("start", "restore", "stop", "remove", "monitor", "quickCheck");
     private static final Duration NODE_ANSWERS_WITHIN = Duration.ofSeconds(10);
 
     /** For completion. */
@@ -165,7 +167,7 @@ final class KitRunCommand implements Callable<Integer> {
                     target.tag()));
             return inTrial(trial, target, action, printer);
         } catch (TrialRun.Unusable e) {
-            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{}. Next: ark kit lint {}", e.getMessage(), kit));
+            throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
         } catch (TrialHost.Lost e) {
             throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -174,8 +176,9 @@ final class KitRunCommand implements Callable<Integer> {
     }
 
     private KitAction action() {
+        var meant = OCF_WORDS.getOrDefault(word, word.replaceAll("[-_]", ""));
         return ACTIONS.stream()
-                .filter(action -> action.word().equalsIgnoreCase(word.replaceAll("[-_]", "")))
+                .filter(action -> action.word().equalsIgnoreCase(meant))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         Exit.USAGE,

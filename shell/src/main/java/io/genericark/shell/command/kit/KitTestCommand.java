@@ -173,7 +173,7 @@ final class KitTestCommand implements Callable<Integer> {
         try (var scratch = Scratch.make()) {
             return Conformance.run(subject, promises, scratch.directory(), this::show);
         } catch (Conformance.Unusable e) {
-            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{}. Next: ark kit lint {}", e.getMessage(), kit));
+            throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
         } catch (IOException e) {
             throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
         }

@@ -59,6 +59,11 @@ public final class PluginCommand {
             if (!skipped.isEmpty() && !allNodes) {
                 throw new CommandFailure(Exit.USAGE, "--skip needs --all-nodes");
             }
+            return optionsOfRollback();
+        }
+
+        /** The last change decides whether that is on all nodes. */
+        private PluginOptions optionsOfRollback() {
             return new PluginOptions(allNodes, new TreeSet<>(skipped), force);
         }
     }
@@ -115,7 +120,7 @@ public final class PluginCommand {
                     "Returns to the version before the last change; on all nodes, if that change was on all nodes.")
     int rollback(
             @Parameters(paramLabel = "PLUGIN", completionCandidates = Ids.class) String plugin, @Mixin Scope scope) {
-        return change(PluginChange.ROLLBACK, plugin, scope.options());
+        return change(PluginChange.ROLLBACK, plugin, scope.optionsOfRollback());
     }
 
     @Command(name = "enable", description = "Loads a plugin that was disabled.")

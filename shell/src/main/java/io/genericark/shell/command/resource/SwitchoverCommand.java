@@ -5,6 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
@@ -15,6 +16,7 @@ import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.completion.TargetNames;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
+import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +85,16 @@ public sealed class SwitchoverCommand extends Subcommand implements Callable<Int
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.toService(snapshot, tag, to));
+        return new CommandSubmitter(ark())
+                .service(command, wait, snapshot -> Progress.toService(snapshot, moved(snapshot), to));
+    }
+
+    /** A stopped resource stays stopped, while what it needs moves. */
+    private Tag moved(ClusterSnapshot snapshot) {
+        var state = snapshot.state();
+        return snapshot.isWanted(tag) || !state.resources().containsKey(tag)
+                ? tag
+                : Hierarchies.wantedName(state, Hierarchies.of(state, tag));
     }
 
     private NodeId target() {

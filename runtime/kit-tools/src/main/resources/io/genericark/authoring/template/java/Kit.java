@@ -55,6 +55,7 @@ public final class @CLASS@ implements RecoveryKit {
         }
     }
 
+    /** An exception means unknown, which moves nothing. If the service refuses a connection, return {@code Health.failed}. */
     @Override
     public Health quickCheck(KitContext ctx) {
         return Files.exists(file(ctx)) ? Health.healthy() : Health.failed(file(ctx) + " does not exist");
