@@ -351,6 +351,18 @@ class PostgresqlFailuresIT {
     }
 
     @Test
+    void theWholeClusterIsStoppedAndStartedWhileAClientWrites() throws Exception {
+        var term = database.replication().term();
+        try {
+            assertThat(cluster.node(B).ark("cluster", "stop", "--yes")).contains("all services are stopped");
+            assertThat(servers.data(A).resolve("postmaster.pid")).doesNotExist();
+        } finally {
+            assertThat(cluster.node(C).ark("cluster", "start")).contains("pg is in service on");
+        }
+        database.assertNothingIsLost(database.awaitSuccessor(term));
+    }
+
+    @Test
     void oneCommandReplacesACopy() throws Exception {
         var mark = Files.createFile(servers.data(C).resolve("of-the-old-copy"));
 
