@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.replication.Acknowledgers;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.Standby;
@@ -119,10 +120,16 @@ abstract class ReplicatedDatabase implements AutoCloseable {
                             .as("%s", node)
                             .isEqualTo(expected.contains(node) ? Standby.Link.FOLLOWING : Standby.Link.DISCONNECTED));
             assertThat(replication.isReported()).isTrue();
-            assertThat(replication.witnesses()).isEqualTo(replication.policy().among(expected));
+            assertThat(replication.witnesses())
+                    .isEqualTo(witnesses(primary, replication.policy().among(expected)));
             assertThat(replication.report().acknowledgers()).isEqualTo(replication.witnesses());
             assertThat(servers.isStreaming(primary, expected)).isTrue();
         });
+    }
+
+    /** The standbys that may have acknowledged a write, when the primary is told to wait for these. */
+    Acknowledgers witnesses(NodeId primary, Acknowledgers told) {
+        return told;
     }
 
     /** What was acknowledged so far and is not on this node. */

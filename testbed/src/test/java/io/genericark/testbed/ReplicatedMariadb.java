@@ -2,10 +2,12 @@ package io.genericark.testbed;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.replication.Acknowledgers;
 import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A replicated resource of {@code mariadb.py}. */
 final class ReplicatedMariadb extends ReplicatedDatabase {
@@ -25,5 +27,13 @@ final class ReplicatedMariadb extends ReplicatedDatabase {
             ofNodes.put(node, own);
         }
         cluster.create(tag, "mariadb", nodes, new TreeMap<>(), ofNodes);
+    }
+
+    /** The primary cannot choose which replica acknowledges. */
+    @Override
+    Acknowledgers witnesses(NodeId primary, Acknowledgers told) {
+        var others = new TreeSet<>(nodes);
+        others.remove(primary);
+        return told.count() == 0 ? told : new Acknowledgers(others, told.count());
     }
 }

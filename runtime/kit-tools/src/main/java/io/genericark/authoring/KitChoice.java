@@ -36,11 +36,13 @@ public final class KitChoice {
     /** Why there is no kit with this name, and which kits exist. */
     public static String whyNot(FromHost.Ready ready, String name, Path scripts, Path plugins) {
         Optional<RefusedFile> refused = refused(ready, name);
-        return refused.isPresent()
-                ? refused.get().file() + " cannot be used: " + refused.get().reason()
-                : IgnoredScript.why(scripts, bare(name))
-                        .orElseGet(() -> "there is no kit " + name + " in " + scripts + " or " + plugins + "; "
-                                + known(ready, scripts));
+        if (refused.isPresent()) {
+            return refused.get().file() + " cannot be used: " + refused.get().reason();
+        }
+        Optional<String> ignored = IgnoredScript.why(scripts, bare(name));
+        return ignored.isPresent()
+                ? ignored.get()
+                : "there is no kit " + name + " in " + scripts + " or " + plugins + "; " + known(ready, scripts);
     }
 
     /** The file with this name that looks like a kit but was refused. */
