@@ -137,7 +137,7 @@ class FencingTest {
         ark("cluster", "apply", file, "--yes");
 
         assertThat(ark("cluster", "export").out()).isEqualTo(exported);
-        Files.writeString(dir.resolve("empty.ark"), "");
+        Files.writeString(dir.resolve("empty.ark"), exported.lines().findFirst().orElseThrow());
         assertThat(ark("cluster", "apply", dir.resolve("empty.ark").toString(), "--delete", "--yes")
                         .code())
                 .isZero();

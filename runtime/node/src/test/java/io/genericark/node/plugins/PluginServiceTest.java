@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plugins change on all nodes or on none, wherever a node is killed, and never under a resource that they do not fit. */
+@org.junit.jupiter.api.Tag("ci")
 class PluginServiceTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
