@@ -325,7 +325,7 @@ class MariadbFailuresIT {
 
         eventually()
                 .untilAsserted(() -> assertThat(cluster.node(B).ark("data", "status"))
-                        .containsPattern("node-c +outdated +asynchronous"));
+                        .containsPattern("node-c +outdated +synchronous +\\d+ transactions"));
     }
 
     // ---- steps ------------------------------------------------------------------------------------------------------
