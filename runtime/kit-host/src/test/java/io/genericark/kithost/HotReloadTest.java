@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The life of a script in a real kit-host: made, edited, broken, mended, deleted, while actions run. */
@@ -220,16 +221,15 @@ class HotReloadTest {
                                 + directory.resolve("scripts") + ", or for a kit in a jar: ark plugin install FILE");
     }
 
-    @Test
-    void aFileThatIsTakenForAKitIsToldWithWhatItLacks() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"web.js, export function start() {}, Next: add export function restore", "web.sh, true, Next: chmod +x"
+    })
+    void aFileThatIsTakenForAKitIsToldWithWhatItLacks(String name, String text, String advice) throws IOException {
         scripts = new ScriptFiles(directory);
-        scripts.file("other-names.js", "export function start() {}\n");
-        var plain = Files.writeString(directory.resolve("scripts/plain.sh"), "#!/bin/sh\n");
+        var file = scripts.file(name, text);
         host = new HostUnderTest(directory);
 
-        assertThat(host.describe("other-names").reason())
-                .contains("other-names.js is not a kit", "export function restore");
-        assertThat(host.describe("plain").reason()).endsWith("it is not executable. Next: chmod +x " + plain);
+        assertThat(host.describe("web").reason()).contains(file + " is not a kit", advice);
     }
 
     private void helpers(String word) {
