@@ -1,11 +1,22 @@
 # Runs after prelude.py, on GraalPy only. The sandbox hides the machine, so os.path.exists would answer False, and a
 # connection would seem refused. These functions raise an error instead. They explain the sandbox; they do not enforce it.
+from __future__ import annotations
+
 import _posixsubprocess
 import _socket
 import _thread
 import builtins
 import io
+import os
 import pwd
+import sys
+
+TYPE_CHECKING = False  # importing typing would slow down the start of each context
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+    from types import FrameType, ModuleType
+
+    from prelude import Kit
 
 WITH_PATHS = ("stat", "lstat", "access", "listdir", "scandir", "readlink", "statvfs")
 CHANGING_FILES = (
@@ -20,7 +31,7 @@ SEARCHING_MODULES = ("importlib", "_frozen_importlib", "linecache", "inspect", "
 class SandboxError(BaseException):
     """Not an Exception: a handler for a missing file or a refused connection must not take it for one."""
 
-    def __init__(self, what, instead, advice):
+    def __init__(self, what: str, instead: str, advice: str) -> None:
         super().__init__("the sandbox has no access to " + what)
         self.next = "{}, or use {}".format(advice, instead)
 
@@ -28,7 +39,7 @@ class SandboxError(BaseException):
 class SandboxedKit(Kit):
     """A kit that is told what the sandbox lacks, and how to leave it."""
 
-    def __init__(self, path, root, advice):
+    def __init__(self, path: str, root: str, advice: str) -> None:
         super().__init__(path, root)
         self._advice = advice
         self._guard_files()
@@ -38,22 +49,24 @@ class SandboxedKit(Kit):
         self._guard(_thread, ["start_new_thread"], "threads", "one call after the other")
         self._guard_sockets()
 
-    def _guard_files(self):
+    def _guard_files(self) -> None:
         instead = "ctx.exists, ctx.list_dir, ctx.read_file or ctx.write_file"
         self._guard(os, WITH_PATHS, "files", instead, lambda path=".", *_, **__: self._is_readable(path))
         self._guard(os, CHANGING_FILES, "files", instead)
 
-        def only_reads(file, mode="r", *_, **__):
+        def only_reads(file: object, mode: str = "r", *_: object, **__: object) -> bool:
             return self._is_readable(file) and not set(mode) & set("wax+")
 
         self._guard(builtins, ["open"], "files", instead, only_reads)
         io.open = builtins.open
         resolve = os.path.realpath  # asks for each parent directory; the copy of the scripts has no links
-        os.path.realpath = lambda path, **options: (
-            os.path.normpath(path) if self._is_readable(path) else resolve(path, **options)
-        )
 
-    def _guard_sockets(self):
+        def realpath(path: str, *, strict: bool = False) -> str:
+            return os.path.normpath(path) if self._is_readable(path) else resolve(path, strict=strict)
+
+        setattr(os.path, "realpath", realpath)
+
+    def _guard_sockets(self) -> None:
         instead = "ctx.tcp_connect, ctx.http or ctx.dns"
         self._guard(_socket, RESOLVING, "the network", instead)
         advice = self._advice
@@ -61,14 +74,21 @@ class SandboxedKit(Kit):
         class Socket(_socket.socket):
             __slots__ = ()  # the module socket adds its own
 
-            def __init__(self, *_, **__):
+            def __init__(self, *_: object, **__: object) -> None:
                 raise SandboxError("the network", instead, advice)
 
-        _socket.socket = Socket
+        setattr(_socket, "socket", Socket)
 
-    def _guard(self, module, names, what, instead, is_allowed=lambda *_, **__: False):
-        def guarded(function):
-            def call(*arguments, **options):
+    def _guard(
+        self,
+        module: ModuleType,
+        names: Iterable[str],
+        what: str,
+        instead: str,
+        is_allowed: Callable[..., bool] = lambda *_, **__: False,
+    ) -> None:
+        def guarded(function: Callable[..., object]) -> Callable[..., object]:
+            def call(*arguments: object, **options: object) -> object:
                 if not is_allowed(*arguments, **options) and self._is_asking(sys._getframe(1)):
                     raise SandboxError(what, instead, self._advice)
                 return function(*arguments, **options)
@@ -79,13 +99,13 @@ class SandboxedKit(Kit):
             if hasattr(module, name):
                 setattr(module, name, guarded(getattr(module, name)))
 
-    def _is_readable(self, path):
+    def _is_readable(self, path: object) -> bool:
         if not isinstance(path, (str, bytes, os.PathLike)):
             return True  # an open file, or a mistake that the function itself reports
         name = os.path.normpath(os.fsdecode(path))
         return name == self._root or self._is_own(name)
 
-    def _is_asking(self, frame):
+    def _is_asking(self, frame: FrameType | None) -> bool:
         """Whether the kit wants the answer, and not Python itself, as during an import."""
         while frame is not None and not self._is_own(frame.f_code.co_filename):
             if str(frame.f_globals.get("__name__")).startswith(SEARCHING_MODULES):
@@ -93,7 +113,7 @@ class SandboxedKit(Kit):
             frame = frame.f_back
         return frame is not None
 
-    def _error(self, thrown):
+    def _error(self, thrown: BaseException) -> dict[str, object]:
         error = super()._error(thrown)
         if isinstance(thrown, SandboxError):
             error.update(message=str(thrown), next=thrown.next)
