@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import io.genericark.core.command.Command;
 import io.genericark.core.command.CommandResult;
 import io.genericark.core.command.Submission;
 import io.genericark.core.state.ClusterState;
@@ -51,7 +52,18 @@ public final class Codec {
     }
 
     public static Submission decodeSubmission(byte[] json) {
-        return read("a command", json, Submission.class, OlderFormats::completeSubmission);
+        var submission = read("a command", json, Submission.class, OlderFormats::completeSubmission);
+        // the commands after it follow rules that this version does not know
+        if (submission.command() instanceof Command.FinishUpgrade finish
+                && finish.formatLevel() > FormatLevels.NEWEST) {
+            throw tooNew("a log", format(finish.formatLevel()));
+        }
+        return submission;
+    }
+
+    private static UnreadableException tooNew(String what, String format) {
+        return new UnreadableException("cannot read " + what + " of format " + format + ": this version reads up to "
+                + format(FormatLevels.NEWEST) + "; use the version of ark that wrote it, or a later one");
     }
 
     /** A snapshot in the format that all nodes of the cluster read. */
@@ -68,8 +80,7 @@ public final class Codec {
         var format = read("a snapshot", json, Header.class).format();
         if (IntStream.rangeClosed(RELEASED, FormatLevels.NEWEST)
                 .noneMatch(level -> format(level).equals(format))) {
-            throw new UnreadableException("cannot read a snapshot of format " + format + ": this version reads up to "
-                    + format(FormatLevels.NEWEST) + "; use the version of ark that wrote it, or a later one");
+            throw tooNew("a snapshot", format);
         }
         return read("a snapshot", json, Snapshot.class, OlderFormats::completeSnapshot)
                 .state();

@@ -39,17 +39,19 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Whoever adds a command, a stored property or a constant of a stored enum enters it here</b>, with {@link #NEWEST}: a command in
  * {@link CommandTable}, a property in {@link #PROPERTIES}, a constant in {@link #CONSTANTS}. The first addition after a release raises
  * {@link #NEWEST}. What nodes propose by themselves is left out while the level is lower, and proposed again later: it must be safe to wait.
+ * A rule that changes what a command does is a constant of {@link io.genericark.core.state.Feature}.
  */
 public final class FormatLevels {
     /** What a node reads that reports no level. */
     public static final int OLDEST = ClusterState.FIRST_FORMAT_LEVEL;
 
     /** What this version reads and writes at most. */
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
 
     /** Properties that were added to a record. The codec writes no property that has its value for {@code absent}. */
     static final List<NewProperty> PROPERTIES = List.of(
             new NewProperty(5, Command.Form.class, "formatLevel", OLDEST),
+            new NewProperty(7, Command.FinishUpgrade.class, "cause", Command.FinishUpgrade.Cause.UNSTATED),
             new NewProperty(5, ClusterState.class, "formatLevel", OLDEST),
             new NewProperty(5, ClusterState.class, "reconfiguration", Reconfiguration.NONE),
             new NewProperty(5, ClusterState.class, "store", null),

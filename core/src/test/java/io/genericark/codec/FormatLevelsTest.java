@@ -2,15 +2,36 @@ package io.genericark.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
+import io.genericark.core.state.Feature;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class FormatLevelsTest {
+    @Test
+    void everyFeatureIsOnAtTheNewestLevel() {
+        assertThat(Feature.values()).allMatch(feature -> feature.existsAt(FormatLevels.NEWEST));
+    }
+
+    @Test
+    void nodesThatDoNotKnowALevelCannotReadTheCommandThatRaisesIt() {
+        assertThat(FormatLevels.of(Command.FinishUpgrade.ofNewCluster(6))).isEqualTo(5);
+        assertThat(FormatLevels.of(Command.FinishUpgrade.ofNewCluster(7))).isEqualTo(7);
+        assertThat(FormatLevels.of(new Command.FinishUpgrade(7, new TreeSet<>())))
+                .isEqualTo(7);
+        var later = Codec.encode(
+                new Submission(new Command.FinishUpgrade(FormatLevels.NEWEST + 1, new TreeSet<>()), "a", 0));
+        assertThatThrownBy(() -> Codec.decodeSubmission(later))
+                .isInstanceOf(UnreadableException.class)
+                .hasMessageContaining("ark.state/" + (FormatLevels.NEWEST + 1));
+    }
+
     @Test
     void aCommandHasTheLevelOfTheNewestThingInIt() {
         assertThat(FormatLevels.of(new Command.Remove(new Tag("web")))).isEqualTo(FormatLevels.OLDEST);

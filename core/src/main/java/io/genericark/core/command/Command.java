@@ -25,6 +25,7 @@ import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.HealthVerdict;
@@ -78,9 +79,29 @@ public sealed interface Command {
      *
      * @param skipped nodes that do not run, and will have the new version when they start
      */
-    record FinishUpgrade(int formatLevel, SortedSet<NodeId> skipped) implements OperatorCommand {
+    record FinishUpgrade(int formatLevel, SortedSet<NodeId> skipped, Cause cause) implements OperatorCommand {
+        /** A node of 0.3.0 cannot read a stated cause. So it ends at this command, and applies no later one by its own rules. */
+        public enum Cause {
+            UNSTATED,
+            UPGRADE,
+            NEW_CLUSTER
+        }
+
         public FinishUpgrade {
             skipped = Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
+        }
+
+        public FinishUpgrade(int formatLevel, SortedSet<NodeId> skipped) {
+            this(formatLevel, skipped, stated(Cause.UPGRADE, formatLevel));
+        }
+
+        /** Raises a cluster that was formed just now to the level that its nodes read. */
+        public static FinishUpgrade ofNewCluster(int formatLevel) {
+            return new FinishUpgrade(formatLevel, new TreeSet<>(), stated(Cause.NEW_CLUSTER, formatLevel));
+        }
+
+        private static Cause stated(Cause cause, int formatLevel) {
+            return Feature.UPGRADE_CAUSE.existsAt(formatLevel) ? cause : Cause.UNSTATED;
         }
     }
 

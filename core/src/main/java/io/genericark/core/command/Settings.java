@@ -1,6 +1,7 @@
 package io.genericark.core.command;
 
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.util.Optional;
 
 /**
@@ -8,13 +9,12 @@ import java.util.Optional;
  * what another operator has changed since. {@link Command.CompareAndSet} refuses that.
  */
 public final class Settings {
-    private static final int CONDITIONAL_SINCE = 6;
 
     private Settings() {}
 
     /** The command on the condition that what it replaces is still as in this state; the command itself if it needs no condition, or can have none. */
     public static Command basedOn(ClusterState state, Command command) {
-        return state.formatLevel() < CONDITIONAL_SINCE
+        return !state.has(Feature.COMPARE_AND_SET)
                 ? command
                 : present(state, command)
                         .<Command>map(seen -> new Command.CompareAndSet(seen, command))

@@ -5,8 +5,6 @@ import java.util.Optional;
 
 /** What may be installed on all nodes. Checked before a jar is copied, when the change is applied, and by each node that gets a file name. */
 public final class PluginRules {
-    /** From this format level on, the state may have plugins. */
-    public static final int SINCE_LEVEL = 6;
 
     /** A jar travels over the connections of consensus, in small parts. */
     public static final long LARGEST_JAR = 64L * 1024 * 1024;

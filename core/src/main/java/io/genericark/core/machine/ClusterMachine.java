@@ -34,6 +34,7 @@ import io.genericark.core.rules.TimingChanges;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.rules.VoterChanges;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Lineage;
 import java.util.List;
 import java.util.Set;
@@ -114,7 +115,7 @@ public final class ClusterMachine {
     }
 
     private static ClusterState finished(ClusterTransaction tx, Submission submission) {
-        return tx.before.formatLevel() < Lineage.SINCE_LEVEL
+        return !tx.before.has(Feature.LINEAGE)
                 ? tx.state()
                 : tx.state().with(submission.appendedTo(tx.before.lineage()));
     }

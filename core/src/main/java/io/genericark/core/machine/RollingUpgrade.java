@@ -18,6 +18,9 @@ final class RollingUpgrade {
             throw RejectedException.stale("the upgrade is finished already: the cluster has format {}", tx.formatLevel);
         }
         tx.formatLevel = finish.formatLevel();
+        if (finish.cause() == Command.FinishUpgrade.Cause.NEW_CLUSTER) {
+            return;
+        }
         tx.info(
                 tx.cluster,
                 "the upgrade is finished: the cluster has format {}, which earlier versions of ark cannot read",

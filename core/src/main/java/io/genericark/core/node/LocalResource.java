@@ -4,6 +4,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.FailedCheck;
 import io.genericark.core.resource.InconclusiveCheck;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,6 @@ public record LocalResource(
         LastDeepCheck deep) {
     /** Never checked, or not checked again. */
     public static final long NEVER = Long.MAX_VALUE;
-
-    private static final int SILENCE_SINCE_LEVEL = 6;
 
     public static final LocalResource OUT =
             new LocalResource(new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE);
@@ -195,7 +194,7 @@ public record LocalResource(
 
     /** For a report: how long before the latest bad check the service last showed life; 0 while it counts as in service. */
     long silentMillis(ClusterState cluster) {
-        return isIn() || cluster.formatLevel() < SILENCE_SINCE_LEVEL ? 0 : streak.silentNanos() / 1_000_000;
+        return isIn() || !cluster.has(Feature.REPORTED_SILENCE) ? 0 : streak.silentNanos() / 1_000_000;
     }
 
     LocalResource failed(Action action, String why) {

@@ -8,7 +8,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.ReleaseProgress;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.rules.OwnerCommands;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 
 /**
@@ -101,7 +101,7 @@ final class ResourceRemoval {
         if (!(local.state() instanceof LocalState.Out) && !local.isIn()) {
             return true;
         }
-        if (step.cluster.formatLevel() < OwnerCommands.UNBLOCKED_SINCE_LEVEL) {
+        if (!step.cluster.has(Feature.EXPLICIT_UNBLOCK)) {
             return false;
         }
         var since = step.cluster.statusOf(tag, step.self).sinceMillis();

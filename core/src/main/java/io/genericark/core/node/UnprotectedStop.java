@@ -67,7 +67,7 @@ final class UnprotectedStop {
     private static boolean isStuck(NodeStep step) {
         return step.cluster.placements().values().stream()
                 .anyMatch(p -> p.isOwnedBy(step.self, step.incarnation)
-                        && !UnprotectedServices.canBeLeft(p, step.cluster.formatLevel())
+                        && !UnprotectedServices.canBeLeft(p, step.cluster)
                         && !p.release().blocked().isEmpty());
     }
 
@@ -88,7 +88,7 @@ final class UnprotectedStop {
     private static boolean isSettled(NodeStep step, Hierarchy hierarchy) {
         var placement = step.cluster.placementOf(hierarchy.key());
         return !placement.isOwnedBy(step.self, step.incarnation)
-                || (UnprotectedServices.canBeLeft(placement, step.cluster.formatLevel())
+                || (UnprotectedServices.canBeLeft(placement, step.cluster)
                         && (!BusyHierarchies.isBusy(step, hierarchy)
                                 || !placement.release().blocked().isEmpty())
                         && hierarchy.members().stream().allMatch(tag -> isSettled(step, tag))

@@ -26,6 +26,7 @@ import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.ClusterStore;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fencing;
 import io.genericark.core.state.Reconfiguration;
 import io.genericark.core.state.Scope;
@@ -125,6 +126,11 @@ public final class ClusterTransaction {
         formatLevel = before.formatLevel();
         policies = before.policies();
         newest = before.events();
+    }
+
+    /** Like {@link ClusterState#has}, with the changes so far. */
+    public boolean has(Feature feature) {
+        return feature.existsAt(formatLevel);
     }
 
     /** The state with all changes so far. */

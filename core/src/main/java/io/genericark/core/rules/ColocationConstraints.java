@@ -10,6 +10,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.DependencyGraph;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.Scope;
 import java.util.ArrayList;
@@ -38,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * constraints form a circle, the hierarchies would push each other away without end, so {@code never-with} binds both sides there.
  */
 public final class ColocationConstraints {
-    /** The format level from which circles bind both sides, and a dependency cannot close one. */
-    private static final int CIRCLES = 6;
 
     private ColocationConstraints() {}
 
@@ -110,7 +109,7 @@ public final class ColocationConstraints {
 
     /** The keys of the hierarchies that this one would push away, and whose move could push it away in turn. */
     private static SortedSet<Tag> apartInCircle(ClusterState state, Hierarchy hierarchy) {
-        if (state.formatLevel() < CIRCLES
+        if (!state.has(Feature.COLOCATION_CIRCLES)
                 || state.policies().rules().colocations().isEmpty()) {
             return new TreeSet<>();
         }
@@ -168,7 +167,7 @@ public final class ColocationConstraints {
 
     /** Joining two hierarchies also joins their constraints. */
     public static void requireOrderAfterJoin(ClusterState state, Hierarchy joined) {
-        if (state.formatLevel() >= CIRCLES) {
+        if (state.has(Feature.COLOCATION_CIRCLES)) {
             requireOrder(state, needed(state, joined)::contains);
         }
     }

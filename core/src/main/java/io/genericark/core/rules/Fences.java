@@ -9,6 +9,7 @@ import io.genericark.core.command.RejectedException;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.Fencing;
 import io.genericark.core.state.FencingCheck;
@@ -39,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * An attempt begins only while there is a {@link FencingNeed}. * A node acts only under its lease. So an attempt has ended when the node that made it is lost, has left, or was started again.
  */
 public final class Fences {
-    /** The format level from which the log knows what a lost node had, and fencing waits for the decision to fail over. */
-    static final int ON_DEMAND = 6;
 
     private Fences() {}
 
@@ -74,7 +73,7 @@ public final class Fences {
      * this state.
      */
     public static ClusterState assumingFenced(ClusterState state) {
-        return state.formatLevel() < ON_DEMAND
+        return !state.has(Feature.FENCE_ON_DEMAND)
                         || state.fencing() == null
                         || state.fencing().fences().isEmpty()
                 ? state
@@ -172,7 +171,7 @@ public final class Fences {
         tx.fencing = before == null
                 ? new Fencing(settings, new TreeMap<>(), new TreeMap<>(), new TreeMap<>())
                 : before.with(settings);
-        if (before != null && tx.formatLevel >= ON_DEMAND) {
+        if (before != null && tx.has(Feature.FENCE_ON_DEMAND)) {
             keepWrongTargets(tx, before, settings);
         }
         tx.info(
@@ -244,7 +243,7 @@ public final class Fences {
                 || fence.attempts() + 1 != c.number()) {
             throw RejectedException.stale("it is not the time for attempt {} to shut {} down", c.number(), c.node());
         }
-        if (tx.formatLevel >= ON_DEMAND && !isDue(tx.before, c.node(), tx::keeps)) {
+        if (tx.has(Feature.FENCE_ON_DEMAND) && !isDue(tx.before, c.node(), tx::keeps)) {
             throw RejectedException.stale("{} is not to be shut down any more", c.node());
         }
         tx.fencing = tx.fencing.with(c.node(), fence.begun(new Fence.Attempt(c.by(), c.byIncarnation())));
@@ -277,7 +276,7 @@ public final class Fences {
             return;
         }
         if (c.outcome() == Fence.Outcome.OFF) {
-            if (tx.formatLevel >= ON_DEMAND) {
+            if (tx.has(Feature.FENCE_ON_DEMAND)) {
                 tx.fencing = tx.fencing.poweredOff(c.node(), c.by());
             }
             isOff(tx, c.node());
@@ -335,7 +334,8 @@ public final class Fences {
             return;
         }
         var fence = tx.fencing.fences().getOrDefault(owner, Fence.of(incarnation, tx.atMillis));
-        tx.fencing = tx.fencing.with(owner, tx.formatLevel >= ON_DEMAND ? fence.having(hierarchy.members()) : fence);
+        tx.fencing =
+                tx.fencing.with(owner, tx.has(Feature.FENCE_ON_DEMAND) ? fence.having(hierarchy.members()) : fence);
         if (tx.fencing.settings().mode() == FencingMode.BEFORE && tx.keeps(Safeguard.TAKEOVER_AFTER_FENCING)) {
             var left = new TreeMap<>(node.leftovers());
             var off = new UnreleasedResource(owner + " is lost", UnreleasedResource.Until.OFF);

@@ -3,6 +3,7 @@ package io.genericark.core.rules;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.Hierarchies;
 
@@ -49,6 +50,6 @@ public enum FencingNeed {
                 && ((chosen != null && Maintenance.inability(state, hierarchy, chosen) == null)
                         || Candidates.best(state, hierarchy, placement.forgetting())
                                 .isPresent()
-                        || (state.formatLevel() < Fences.ON_DEMAND && FailoverQuestions.isOpen(state, hierarchy)));
+                        || (!state.has(Feature.FENCE_ON_DEMAND) && FailoverQuestions.isOpen(state, hierarchy)));
     }
 }

@@ -9,6 +9,7 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.KitMismatch;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
     private static final KitCompatibility FITS = new KitCompatibility(Fit.FITS, "", NOTHING, NOTHING, NOTHING);
     private static final List<String> SCRIPTS = List.of(".js", ".mjs", ".py", ".sh");
     private static final String JAR = ".jar";
-    /** The advice is part of the replicated state, so it changes with a format level. */
-    private static final int HOLDER_LEVEL = 6;
 
     /** From the best to the worst. */
     public enum Fit {
@@ -108,7 +107,7 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
             return null;
         }
         var last = state.kits().onNodes().get(served.node());
-        if (state.formatLevel() < HOLDER_LEVEL
+        if (!state.has(Feature.KIT_HOLDER_ADVICE)
                 || last == null
                 || last.report().kits().containsKey(kit)) {
             return served.node();

@@ -4,16 +4,16 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.Feature;
 
 /** Remembers where each resource was last in service, so that its kit can be told. No decision of the cluster depends on it. */
 final class LastOwners {
-    private static final int SINCE_LEVEL = 6;
 
     private LastOwners() {}
 
     static void inService(ClusterTransaction tx, Tag tag, NodeId node) {
         var now = new LastOwner(node, LastOwner.Ending.NOT_YET, 0);
-        if (tx.formatLevel >= SINCE_LEVEL && !now.equals(tx.lastOwners.get(tag))) {
+        if (tx.has(Feature.LAST_OWNERS) && !now.equals(tx.lastOwners.get(tag))) {
             tx.lastOwners = tx.lastOwners.with(tag, now);
         }
     }

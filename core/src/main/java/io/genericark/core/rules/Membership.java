@@ -11,6 +11,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.Suspicion;
@@ -333,7 +334,7 @@ public final class Membership {
     /** A note is no event. */
     private static List<Diagnostic> withoutNotes(ClusterTransaction tx, List<Diagnostic> reported) {
         return reported.stream()
-                .filter(each -> each.severity() != Severity.INFO || tx.formatLevel < ClusterNode.NOTES_SINCE_LEVEL)
+                .filter(each -> each.severity() != Severity.INFO || !tx.has(Feature.NODE_NOTES))
                 .toList();
     }
 

@@ -15,12 +15,11 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.InconclusiveCheck;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 
 /** Reports of an owner about its hierarchy. Each names incarnation and epoch, and is ignored when they are no longer current. */
 public final class OwnerCommands {
-    /** From this format level on only {@link Command.ReportUnblocked} lifts a block; below it, any report does. */
-    public static final int UNBLOCKED_SINCE_LEVEL = 6;
 
     private static final String GIVEN_UP = "{} of {} failed on {}: {}";
 
@@ -28,7 +27,7 @@ public final class OwnerCommands {
 
     public static void report(ClusterTransaction tx, Command.Report c) {
         var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
-        if (tx.formatLevel >= UNBLOCKED_SINCE_LEVEL
+        if (tx.has(Feature.EXPLICIT_UNBLOCK)
                 && tx.placement(hierarchy).release().blocked().containsKey(c.tag())
                 && tx.keeps(Safeguard.LATE_REPORT_KEEPS_BLOCK)) {
             throw RejectedException.stale("{} may still run on {}", c.tag(), c.node());

@@ -11,6 +11,7 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
@@ -42,11 +43,6 @@ import org.jspecify.annotations.Nullable;
  * a hierarchy from some of the candidates. A hierarchy with a replicated resource is placed after its {@link Elections}.
  */
 public final class PlacementScheduler {
-    /** Below this format level, a hierarchy that makes way for another moves whatever its own failover policy says. */
-    private static final int OWN_POLICY_SINCE_LEVEL = 6;
-
-    /** Below this format level, an event announces the stop of a hierarchy of which nothing runs. */
-    private static final int QUIET_RELEASE_SINCE_LEVEL = 6;
 
     private PlacementScheduler() {}
 
@@ -162,7 +158,7 @@ public final class PlacementScheduler {
         }
         var why = ColocationConstraints.reasonToLeave(tx.state(), hierarchy, owner);
         why.ifPresent(reason -> {
-            if (tx.formatLevel < OWN_POLICY_SINCE_LEVEL) {
+            if (!tx.has(Feature.DISPLACEMENT_OBEYS_POLICY)) {
                 FailoverLimits.requested(tx, hierarchy);
             }
             release(tx, hierarchy, null, reason);
@@ -187,7 +183,7 @@ public final class PlacementScheduler {
         if (!tx.keeps(Safeguard.RELEASE_BEFORE_MOVE)) {
             tx.placement(hierarchy, p -> p.out(why, tx.atMillis));
         }
-        if (tx.formatLevel < QUIET_RELEASE_SINCE_LEVEL || !wasStopped(tx.before, hierarchy)) {
+        if (!tx.has(Feature.QUIET_RELEASE) || !wasStopped(tx.before, hierarchy)) {
             tx.info(hierarchy.name(), "{} is being stopped: {}", hierarchy.name(), why);
         }
     }

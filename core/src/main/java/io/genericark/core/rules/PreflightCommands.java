@@ -6,11 +6,11 @@ import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
+import io.genericark.core.state.Feature;
 import java.util.List;
 
 /** Reports of nodes about problems that a later restore there would have. */
 public final class PreflightCommands {
-    private static final int WORDING_SINCE_LEVEL = 6;
 
     private PreflightCommands() {}
 
@@ -40,7 +40,7 @@ public final class PreflightCommands {
         if (problem.severity() != Severity.ERROR) {
             return "{} needs attention on {}: {}";
         }
-        return tx.formatLevel >= WORDING_SINCE_LEVEL
+        return tx.has(Feature.PREFLIGHT_WOULD_FAIL)
                 ? "a restore of {} on {} would fail: {}"
                 : "{} could not be restored on {}: {}";
     }

@@ -4,6 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.TreeMap;
 
@@ -12,13 +13,12 @@ import java.util.TreeMap;
  * for one node, and only they are a problem. That ends when an operator extends the hierarchy, even to the node that it has already.
  */
 public final class RemovedStandbys {
-    private static final int SINCE_LEVEL = 6;
 
     private RemovedStandbys() {}
 
     /** After a command that may have removed a node. */
     public static void settle(ClusterTransaction tx) {
-        if (tx.formatLevel < SINCE_LEVEL) {
+        if (!tx.has(Feature.REMOVED_STANDBYS)) {
             return;
         }
         for (var node : tx.before.nodes().keySet()) {

@@ -4,6 +4,7 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.Scope;
 import java.util.ArrayList;
@@ -16,14 +17,12 @@ import java.util.List;
  * {@link #unsettled}: a new rule belongs there if it looks at other hierarchies, or may act on what the previous pass has decided.
  */
 public final class SchedulingScope {
-    /** Below this format level, replicas may run a version that visits everything. */
-    private static final int SINCE_LEVEL = 6;
 
     private SchedulingScope() {}
 
     /** After the report has made its change. */
     public static Scope afterReport(ClusterTransaction tx) {
-        if (tx.formatLevel < SINCE_LEVEL) {
+        if (!tx.has(Feature.NARROWED_SCHEDULING)) {
             return Scope.ALL;
         }
         var state = tx.state();

@@ -12,6 +12,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
@@ -32,18 +33,13 @@ import java.util.List;
  * The end of the maintenance and the loss of the node change nothing: the services may still run.
  */
 public final class UnprotectedServices {
-    /** From this format level on, a block neither keeps a node from leaving its services running, nor ends with that. */
-    private static final int BLOCKS_SINCE_LEVEL = 6;
-
-    /** From this format level on, a store that a node cannot use does not count as a running voter. */
-    private static final int STORE_PROBLEMS_SINCE_LEVEL = 6;
 
     private UnprotectedServices() {}
 
     /** True when it can be left as it is: it is not being released, or its release waits for an operator. */
-    public static boolean canBeLeft(Placement placement, int formatLevel) {
+    public static boolean canBeLeft(Placement placement, ClusterState state) {
         return placement.phase() == Phase.PLACED
-                || (formatLevel >= BLOCKS_SINCE_LEVEL
+                || (state.has(Feature.BLOCK_OUTLASTS_RESTART)
                         && !placement.release().blocked().isEmpty());
     }
 
@@ -80,7 +76,7 @@ public final class UnprotectedServices {
                 .filter(h -> tx.placement(h).isOwnedBy(c.node(), c.incarnation()))
                 .toList();
         for (var hierarchy : owned) {
-            if (!canBeLeft(tx.placement(hierarchy), tx.formatLevel)) {
+            if (!canBeLeft(tx.placement(hierarchy), tx.before)) {
                 throw RejectedException.because("{} is still being removed on {}", hierarchy.name(), c.node());
             }
         }
@@ -123,7 +119,7 @@ public final class UnprotectedServices {
             return false;
         }
         Membership.current(tx, c.node(), c.incarnation());
-        if (tx.formatLevel >= BLOCKS_SINCE_LEVEL && tx.keeps(Safeguard.BLOCK_OUTLASTS_RESTART)) {
+        if (tx.has(Feature.BLOCK_OUTLASTS_RESTART) && tx.keeps(Safeguard.BLOCK_OUTLASTS_RESTART)) {
             UnreleasedResources.keep(tx, hierarchy, c.node(), placement.release());
         }
         var why = Message.of("{} has stopped it", c.node());
@@ -187,7 +183,7 @@ public final class UnprotectedServices {
                 .filter(n -> n.suspectedBy().isEmpty())
                 .toList();
         var unusable = others.stream()
-                .filter(_ -> store > 0 && tx.formatLevel >= STORE_PROBLEMS_SINCE_LEVEL)
+                .filter(_ -> store > 0 && tx.has(Feature.UNUSABLE_STORE_IS_DOWN))
                 .flatMap(n -> StoreProblems.of(n).stream())
                 .findFirst();
         var running = others.size() + (unusable.isPresent() ? 0 : store);

@@ -33,8 +33,6 @@ public record ClusterNode(
         Message cause,
         long sinceMillis,
         NodeHealth health) {
-    /** From this format level on, {@link #problems} may have notes, which have the severity INFO. */
-    public static final int NOTES_SINCE_LEVEL = 6;
 
     public ClusterNode {
         leftovers = Collections.unmodifiableSortedMap(new TreeMap<>(leftovers));

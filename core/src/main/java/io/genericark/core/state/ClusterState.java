@@ -121,6 +121,11 @@ public record ClusterState(
         lastOwners = PersistentMap.copyOf(lastOwners);
     }
 
+    /** Whether the cluster follows this rule yet. */
+    public boolean has(Feature feature) {
+        return feature.existsAt(formatLevel);
+    }
+
     public boolean isFormed() {
         return !cluster.isEmpty();
     }

@@ -14,13 +14,12 @@ import java.util.TreeSet;
  * <p>A new branch begins with a node that starts, misses a peer, or takes the vote of the store. The digests at these commands are kept as
  * checkpoints, so that replicas can be compared although one is far ahead.
  *
- * @param length the number of commands since the cluster has had format level {@value #SINCE_LEVEL}
+ * @param length the number of commands since the cluster has had {@link Feature#LINEAGE}
  * @param digest of all of them, in their order
  * @param checkpoints the newest {@value #KEPT} at most, oldest first
  */
 public record Lineage(long length, long digest, List<Checkpoint> checkpoints) {
     public static final Lineage NONE = new Lineage(0, 0, List.of());
-    public static final int SINCE_LEVEL = 6;
 
     /** So many fit into a datagram. Part of the format: a shorter list is known to be complete. */
     public static final int KEPT = 50;

@@ -12,6 +12,7 @@ import io.genericark.core.kit.ClusterPlugin;
 import io.genericark.core.kit.PluginJar;
 import io.genericark.core.kit.PluginRules;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeRole;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +74,7 @@ class PluginCommandsTest {
     void neitherAnOlderNodeNorAClientGetsAroundTheTrial() {
         var command = new Command.SetPlugin("vendor", 0, ONE, PluginJar.NONE);
 
-        assertThat(FormatLevels.of(command)).isEqualTo(PluginRules.SINCE_LEVEL);
+        assertThat(FormatLevels.of(command)).isEqualTo(Feature.CLUSTER_PLUGINS.level());
         assertThat(CommandValidation.problem(command)).isPresent();
         assertThat(CommandValidation.problem(new Command.CompareAndSet(command, command)))
                 .isPresent();

@@ -8,6 +8,7 @@ import io.genericark.core.command.CommandResult;
 import io.genericark.core.command.Rejection;
 import io.genericark.core.command.Submission;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,15 @@ class RollingUpgradeTest {
                     .satisfies(refusal -> assertThat(refusal.kind()).isEqualTo(Rejection.Kind.STALE));
             assertThat(state.formatLevel()).isEqualTo(NEXT);
         }
+    }
+
+    @Test
+    void aNewClusterAnnouncesNoUpgrade() {
+        apply(new Command.Form("test", Timing.DEFAULT, new TreeMap<>()));
+        assertThat(apply(Command.FinishUpgrade.ofNewCluster(Feature.UPGRADE_CAUSE.level()))
+                        .events())
+                .isEmpty();
+        assertThat(state.has(Feature.UPGRADE_CAUSE)).isTrue();
     }
 
     private static Command finish(int level) {

@@ -75,7 +75,7 @@ class LineageTest {
     void itBeginsWhenTheUpgradeIsFinishedAndCountsRefusedCommandsAndSurvivesSnapshots() {
         var members = new TreeMap<>(Map.of(A, NodeRole.VOTER));
         var state = applied(ClusterState.EMPTY, new Command.Form("test", Timing.DEFAULT, members, 0, 5));
-        state = applied(applied(state, JOIN), new Command.FinishUpgrade(Lineage.SINCE_LEVEL, new TreeSet<>()));
+        state = applied(applied(state, JOIN), new Command.FinishUpgrade(Feature.LINEAGE.level(), new TreeSet<>()));
         assertThat(state.lineage()).isEqualTo(Lineage.NONE);
 
         state = applied(applied(state, JOIN), OTHER);

@@ -32,7 +32,10 @@ public final class CommandDescription {
             case Command.RemoveNode c -> "remove " + c.node() + " from the cluster";
             case Command.SetAddress c -> "set the address of " + c.node() + " to " + c.address();
             case Command.SetTiming c -> "set the timing of the cluster";
-            case Command.FinishUpgrade c -> "finish the upgrade of the cluster";
+            case Command.FinishUpgrade c ->
+                c.cause() == Command.FinishUpgrade.Cause.NEW_CLUSTER
+                        ? "set the format of the new cluster"
+                        : "finish the upgrade of the cluster";
             case Command.ChooseStore c -> "use " + c.address() + " as the store";
             case Command.RemoveStore c -> "remove the store";
             case Command.SetFencing c ->

@@ -6,6 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Lineage;
 import io.genericark.core.state.NodeRole;
 import io.genericark.core.state.StoreTiming;
@@ -88,8 +89,8 @@ final class ForkWorld {
         List.of("n1", "n2", "n3")
                 .subList(0, copy == Copy.DISKS_RESTORED ? 3 : 2)
                 .forEach(name -> members.put(new NodeId(name), NodeRole.VOTER));
-        var log =
-                ForkLog.EMPTY.after(new Command.Form("forks", TIMING, members, 0, Lineage.SINCE_LEVEL), "operator", 0);
+        var log = ForkLog.EMPTY.after(
+                new Command.Form("forks", TIMING, members, 0, Feature.LINEAGE.level()), "operator", 0);
         if (members.size() == 2) {
             log = log.after(new Command.AddStore("store", STORE_TIMING), "operator", 0);
         }

@@ -4,8 +4,8 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
-import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -67,8 +67,7 @@ public final class NodeProblems {
         var node = cluster.nodes().get(self);
         // older nodes would take a note for a problem
         var now = replicated().stream()
-                .filter(each ->
-                        each.severity() != Severity.INFO || cluster.formatLevel() >= ClusterNode.NOTES_SINCE_LEVEL)
+                .filter(each -> each.severity() != Severity.INFO || cluster.has(Feature.NODE_NOTES))
                 .toList();
         if (node != null && !node.problems().equals(now)) {
             propose.accept(new Command.ReportNode(self, node.incarnation(), now));

@@ -8,6 +8,7 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,9 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicatedState implements ReplicatedMachine {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedState.class);
-
-    /** The newest format level that version 0.2.0 reads. */
-    private static final int LEVEL_OF_0_2 = 5;
 
     private final List<Consumer<ClusterState>> stateListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<List<ClusterEvent>>> eventListeners = new CopyOnWriteArrayList<>();
@@ -122,7 +120,7 @@ public final class ReplicatedState implements ReplicatedMachine {
 
     @Override
     public boolean mayHaveEarlierPeers() {
-        return state.formatLevel() <= LEVEL_OF_0_2;
+        return !state.has(Feature.NO_PEERS_OF_0_2);
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.genericark.node.loop;
 
-import io.genericark.codec.FormatLevels;
 import io.genericark.core.Severity;
-import io.genericark.core.command.Command;
 import io.genericark.core.node.Backlog;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.NodeEvent;
@@ -10,6 +8,7 @@ import io.genericark.core.node.NodeMachine;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.ReportBatches;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.state.Feature;
 import io.genericark.guard.ClockJump;
 import io.genericark.node.common.Ports;
 import java.util.ArrayDeque;
@@ -31,7 +30,6 @@ public final class NodeLoop {
     private static final long STANDSTILL_MILLIS = 1_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final int BATCH_LEVEL = FormatLevels.of(new Command.Batch(List.of()));
 
     private final ClockJump clockJump;
     private final long jumpMillis;
@@ -157,7 +155,7 @@ public final class NodeLoop {
     private void take(StepResult next) {
         view = next.view();
         wakeAtNanos = next.wakeAtNanos();
-        var readsBatches = view.cluster().formatLevel() >= BATCH_LEVEL;
+        var readsBatches = view.cluster().has(Feature.BATCHES);
         perform(readsBatches ? ReportBatches.of(next.effects(), ReportBatches.FEWEST) : next.effects());
     }
 

@@ -95,11 +95,9 @@ final class FirstCommand {
 
     /** A cluster that was formed just now has the newest format that all its nodes read. */
     private void formed(@Nullable SubmitResult outcome, Optional<String> store) {
-        var others = new TreeSet<>(settings.members().keySet());
-        others.remove(settings.self());
-        var level = versions.commonFormatLevel(others);
+        var level = commonLevel();
         if (outcome instanceof SubmitResult.Accepted && level > FormatLevels.OLDEST) {
-            submit(new Command.FinishUpgrade(level, new TreeSet<>()), raised -> addStore(store));
+            submit(Command.FinishUpgrade.ofNewCluster(level), raised -> addStore(store));
         } else {
             addStore(store);
         }
@@ -108,13 +106,21 @@ final class FirstCommand {
     private void addStore(Optional<String> store) {
         var state = replicatedState.state();
         if (store.isPresent() && state.votersVersion() == FORMED && state.store() == null) {
-            // both nodes read the newest format: the oldest version has no stores
+            var add = new Command.AddStore(store.get(), StoreTiming.DEFAULT);
+            var needed = FormatLevels.of(add);
+            // both nodes read that level: the oldest version has no stores
             submit(
-                    state.formatLevel() < FormatLevels.NEWEST
-                            ? new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>())
-                            : new Command.AddStore(store.get(), StoreTiming.DEFAULT),
+                    state.formatLevel() < needed
+                            ? Command.FinishUpgrade.ofNewCluster(Math.max(needed, commonLevel()))
+                            : add,
                     outcome -> {});
         }
+    }
+
+    private int commonLevel() {
+        var others = new TreeSet<>(settings.members().keySet());
+        others.remove(settings.self());
+        return versions.commonFormatLevel(others);
     }
 
     private void submit(Command command, Consumer<@Nullable SubmitResult> next) {

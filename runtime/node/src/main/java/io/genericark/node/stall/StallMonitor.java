@@ -6,6 +6,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.LogHealth;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.state.Feature;
 import io.genericark.heartbeat.Datagram;
 import io.genericark.heartbeat.Datagram.Progress;
 import io.genericark.heartbeat.HeartbeatPaths;
@@ -29,9 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class StallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-    /** Earlier versions do not read the datagram. */
-    private static final int SENT_FROM_LEVEL = 6;
 
     private final NodeContext node;
     private final LongSupplier incarnation;
@@ -106,7 +104,7 @@ public final class StallMonitor {
         own = StallDetector.health(progress);
         hear(progress, now);
         var state = node.state();
-        if (state.formatLevel() >= SENT_FROM_LEVEL) {
+        if (state.has(Feature.PROGRESS_DATAGRAMS)) {
             state.nodes().keySet().stream()
                     .filter(peer -> !peer.equals(node.self()))
                     .forEach(peer -> paths.send(peer.value(), progress));

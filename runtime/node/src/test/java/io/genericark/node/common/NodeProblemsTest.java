@@ -8,8 +8,8 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
-import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeRole;
 import java.util.List;
 import java.util.Objects;
@@ -74,7 +74,7 @@ class NodeProblemsTest {
         problems.report("guard", List.of(note));
         problems.tellWhatIsNew();
         assertThat(known()).isEmpty();
-        apply(new Command.FinishUpgrade(ClusterNode.NOTES_SINCE_LEVEL, new TreeSet<>()));
+        apply(new Command.FinishUpgrade(Feature.NODE_NOTES.level(), new TreeSet<>()));
         var last = lastEvent();
         problems.tellWhatIsNew();
         assertThat(known()).containsExactly(note);

@@ -1,0 +1,95 @@
+package io.genericark.core.state;
+
+/**
+ * The changes of behaviour that all nodes must make at the same place in the log, each with the format level that turns it on.
+ *
+ * <p>During a rolling upgrade the cluster has the level of the earlier version, and every node follows that version's rules. Code asks
+ * {@link ClusterState#has}, and compares no levels. Commands and stored properties have their levels in the codec's {@code FormatLevels}.
+ * The level of a released feature never changes.
+ */
+public enum Feature {
+    // 0.2.0
+
+    /** Nodes submit many reports as one command. */
+    BATCHES(5),
+
+    // 0.3.0
+
+    /** A command that replaces several settings names the values that it has seen. */
+    COMPARE_AND_SET(6),
+
+    /** The state lists the jars that all nodes install. */
+    CLUSTER_PLUGINS(6),
+
+    /** A report says how long the service had been silent. */
+    REPORTED_SILENCE(6),
+
+    /** A circle of colocations binds both sides, and a dependency cannot close one. */
+    COLOCATION_CIRCLES(6),
+
+    /** The state knows what a lost node had, and fencing waits for the decision to fail over. */
+    FENCE_ON_DEMAND(6),
+
+    /** The advice for a missing kit names a node that still has the kit. */
+    KIT_HOLDER_ADVICE(6),
+
+    /** The state remembers where each resource was last in service. */
+    LAST_OWNERS(6),
+
+    /** Only {@code ReportUnblocked} lifts a block. Before, any report does. */
+    EXPLICIT_UNBLOCK(6),
+
+    /** A hierarchy that makes way for another moves only if its own failover policy allows that. */
+    DISPLACEMENT_OBEYS_POLICY(6),
+
+    /** No event announces the stop of a hierarchy of which nothing runs. */
+    QUIET_RELEASE(6),
+
+    /** The event of a failed preflight says that a restore would fail, not that one has failed. */
+    PREFLIGHT_WOULD_FAIL(6),
+
+    /** The state remembers the hierarchies that lost their last standby when a node was removed. */
+    REMOVED_STANDBYS(6),
+
+    /** A report settles only the hierarchies that it can affect. */
+    NARROWED_SCHEDULING(6),
+
+    /** A block neither keeps a node from leaving its services running, nor ends with that. */
+    BLOCK_OUTLASTS_RESTART(6),
+
+    /** A store that a node cannot use does not count as a running voter. */
+    UNUSABLE_STORE_IS_DOWN(6),
+
+    /** The problems of a node include notes, which have the severity INFO. */
+    NODE_NOTES(6),
+
+    /** The state has a digest of the commands that led to it. */
+    LINEAGE(6),
+
+    /** Nodes tell each other how their logs advance. */
+    PROGRESS_DATAGRAMS(6),
+
+    /** No node runs version 0.2.0, whose shorter election timeout needs more heartbeats from the leader. */
+    NO_PEERS_OF_0_2(6),
+
+    // 0.4.0
+
+    /** The command that raises the level states its cause, and a new cluster announces no upgrade. */
+    UPGRADE_CAUSE(7),
+    ;
+
+    private final int level;
+
+    Feature(int level) {
+        this.level = level;
+    }
+
+    /** The first format level that has this feature. */
+    public int level() {
+        return level;
+    }
+
+    public boolean existsAt(int formatLevel) {
+        return formatLevel >= level;
+    }
+}
