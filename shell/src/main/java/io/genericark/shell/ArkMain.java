@@ -2,6 +2,7 @@ package io.genericark.shell;
 
 import io.genericark.process.ClassArchives;
 import io.genericark.process.Platform;
+import io.genericark.process.SystemErrors;
 import io.genericark.shell.command.ArkCommandLine;
 import io.genericark.shell.command.NodeCommandClient;
 import io.genericark.shell.interactive.LineRunner;
@@ -42,6 +43,7 @@ public final class ArkMain {
             // nothing is left to flush, and System.exit would search the class path for a logger
             Runtime.getRuntime().halt(Machine.exitCode(code.getAsInt()));
         }
+        SystemErrors.untranslate();
         System.exit(Machine.exitCode(run(words)));
     }
 

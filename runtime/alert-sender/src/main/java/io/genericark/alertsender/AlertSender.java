@@ -4,6 +4,7 @@ import io.genericark.alert.AlertsFile;
 import io.genericark.alert.Outbox;
 import io.genericark.config.ConfigRefusedException;
 import io.genericark.process.JavaOptions;
+import io.genericark.process.SystemErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ public final class AlertSender {
     /** Ends the JVM, with everything that still hangs in the network. */
     public static void main(String[] args) {
         JavaOptions.restore();
+        SystemErrors.untranslate();
         var code = 1;
         try {
             run(new Outbox(Path.of(args[0])), Path.of(args[1]), Long.parseLong(args[2]));

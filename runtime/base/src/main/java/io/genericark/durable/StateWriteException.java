@@ -1,10 +1,10 @@
 package io.genericark.durable;
 
+import io.genericark.process.SystemErrors;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /** A record that could not be made durable; the one written before is still in place. */
 public final class StateWriteException extends DurableException {
@@ -17,16 +17,11 @@ public final class StateWriteException extends DurableException {
     private static String message(Path directory, Path file, IOException cause) {
         String what = "Cannot write " + file.getFileName() + " in state directory " + directory + ": ";
         String kept = " The previous content is unchanged. ";
-        if (isFull(cause)) {
+        if (SystemErrors.isDiskFull(cause)) {
             return what + "its disk is full (" + free(directory) + ")." + kept
                     + "Free space there, then start the node again.";
         }
         return what + cause + "." + kept + "Check the disk, its mount (read-only?) and the directory's permissions.";
-    }
-
-    private static boolean isFull(IOException cause) {
-        String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-        return text.contains("no space left") || text.contains("quota exceeded");
     }
 
     private static String free(Path directory) {

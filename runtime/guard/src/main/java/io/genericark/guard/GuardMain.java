@@ -5,6 +5,7 @@ import io.genericark.process.Boottime;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.Processes;
 import io.genericark.process.ResidentMemory;
+import io.genericark.process.SystemErrors;
 import io.genericark.release.HeldFiles;
 import io.genericark.release.Release;
 import io.genericark.release.ReleaseFiles;
@@ -32,6 +33,7 @@ public final class GuardMain {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         JavaOptions.restore(); // for release steps
+        SystemErrors.untranslate();
         if (args.length != 5) {
             System.err.println("The guard is started by 'ark agent', with: LOG-FILE SYSRQ-FILE RELEASE-DIRECTORY"
                     + " HEARTBEAT-MILLIS WATCHDOG");

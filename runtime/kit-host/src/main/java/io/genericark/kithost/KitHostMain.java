@@ -13,6 +13,7 @@ import io.genericark.process.ControlGroupObstacle;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
+import io.genericark.process.SystemErrors;
 import io.genericark.release.ReleaseCommand;
 import io.genericark.release.ReleaseLock;
 import java.io.BufferedReader;
@@ -44,6 +45,7 @@ public final class KitHostMain {
      */
     public static void main(String[] args) throws IOException {
         JavaOptions.restore();
+        SystemErrors.untranslate();
         if (args.length != 2) {
             System.err.println("the kit-host is started by a node, not by hand. Next: ark agent");
             halt(HostExit.BAD_ARGUMENTS);

@@ -12,6 +12,7 @@ import io.genericark.process.Platform;
 import io.genericark.process.Processes;
 import io.genericark.process.ResidentMemory;
 import io.genericark.process.Services;
+import io.genericark.process.SystemErrors;
 import io.genericark.systemd.OwnUnit;
 import io.genericark.systemd.ServiceManager;
 import io.genericark.systemd.Systemctl;
@@ -61,6 +62,7 @@ public final class AgentMain implements Callable<Integer> {
     /** Runs the node; the process ends with it. */
     public static void main(String[] args) throws IOException {
         var agent = new AgentMain(ServiceManager.ofThisProcess(), AgentService.connect());
+        SystemErrors.untranslate();
         var own =
                 args.length > 0 && args[0].equals("agent") ? java.util.Arrays.copyOfRange(args, 1, args.length) : args;
         var exit = new CommandLine(agent)

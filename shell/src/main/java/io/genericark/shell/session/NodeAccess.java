@@ -9,6 +9,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
 import io.genericark.core.rules.KitCompatibility;
+import io.genericark.process.SystemErrors;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -351,7 +352,7 @@ public final class NodeAccess {
             return new CommandFailure(Exit.INTERRUPTED, "interrupted");
         }
         var text = Objects.requireNonNullElseGet(e.getMessage(), e::toString);
-        if (text.contains("Permission denied")) {
+        if (SystemErrors.isDenied(e)) {
             return new CommandFailure(
                     Exit.NOT_PERMITTED,
                     Message.of(

@@ -1,9 +1,7 @@
 package io.genericark.shell.setup;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import io.genericark.process.TcpProbe;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -11,7 +9,6 @@ import java.util.concurrent.Executors;
 
 /** Whether the machines of the other nodes can be reached. A refused connection is an answer, too: a node listens only in a cluster. */
 public final class OtherNodes {
-    private static final int WITHIN_MILLIS = 1_000;
 
     private OtherNodes() {}
 
@@ -34,14 +31,6 @@ public final class OtherNodes {
     }
 
     private static boolean answers(NodeEntry node) {
-        try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(node.address().host(), node.address().port()), WITHIN_MILLIS);
-            return true;
-        } catch (ConnectException e) {
-            return String.valueOf(e.getMessage()).contains("refused");
-        } catch (IOException e) {
-            return false;
-        }
+        return TcpProbe.answers(node.address().host(), node.address().port(), Duration.ofSeconds(1));
     }
 }

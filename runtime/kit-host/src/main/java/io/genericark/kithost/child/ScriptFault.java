@@ -83,7 +83,7 @@ public record ScriptFault(String why, String next, Optional<Path> interpreter) {
             return Optional.of(
                     new ScriptFault(program + " is not executable", "run chmod +x " + program, Optional.empty()));
         }
-        return result.err().startsWith("setsid: ") && result.err().contains(program + ":")
+        return result.err().startsWith("setsid: ") && result.err().contains(program.toString())
                 ? Optional.of(new ScriptFault(result.lastErrors(), "check the file", Optional.empty()))
                 : Optional.empty();
     }

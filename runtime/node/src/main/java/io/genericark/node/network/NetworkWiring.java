@@ -93,8 +93,8 @@ public final class NetworkWiring {
         node.problems().ask(network::unboundAddresses);
         stalls.start(paths);
         node.every(LastWillUpdater.INTERVAL, "last will", will::update);
-        var remote =
-                new RemoteHosts(node.self(), settings.tcpRemote(), TcpProbe::answers, node::state, node.log()::propose);
+        var remote = new RemoteHosts(
+                node.self(), settings.tcpRemote(), RemoteHosts::answers, node::state, node.log()::propose);
         node.problems().ask(remote::problems);
         node.every(remote.interval(), "remote hosts", remote::tick);
         return network;

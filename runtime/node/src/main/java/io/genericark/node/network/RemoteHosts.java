@@ -6,6 +6,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.machine.CutOffNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.process.TcpProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,5 +90,9 @@ final class RemoteHosts {
                         CutOffNode.PROBLEM,
                         why() + "; services move to a node that reaches one of them, if there is one",
                         "check the network of " + self + "; if the hosts are gone for good, correct ark.tcp-remote"));
+    }
+
+    static boolean answers(HostPort host) {
+        return TcpProbe.answers(host.host(), host.port(), Duration.ofSeconds(2));
     }
 }

@@ -123,7 +123,7 @@ class RemoteHostsTest {
         HostPort host;
         try (var full = new ServerSocket(0, 1, here)) {
             host = new HostPort(here.getHostAddress(), full.getLocalPort());
-            assertThat(TcpProbe.answers(host)).isTrue();
+            assertThat(RemoteHosts.answers(host)).isTrue();
             var waiting = new ArrayList<Socket>();
             try {
                 for (var i = 0; i < 3; i++) { // fills the queue, so that the next request is dropped
@@ -135,13 +135,13 @@ class RemoteHostsTest {
                         break;
                     }
                 }
-                assertThat(TcpProbe.answers(host)).isFalse();
+                assertThat(RemoteHosts.answers(host)).isFalse();
             } finally {
                 for (var socket : waiting) {
                     socket.close();
                 }
             }
         }
-        assertThat(TcpProbe.answers(host)).isTrue();
+        assertThat(RemoteHosts.answers(host)).isTrue();
     }
 }
