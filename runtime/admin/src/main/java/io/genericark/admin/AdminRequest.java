@@ -241,7 +241,7 @@ public sealed interface AdminRequest {
      * How to change a plugin.
      *
      * @param skipped nodes that do not run, and follow when they start
-     * @param force accept a jar that does not fit the parameters of resources that are out of service
+     * @param force accept a jar with errors in its code, or one that does not fit the parameters of resources that are out of service
      */
     record PluginOptions(boolean allNodes, SortedSet<NodeId> skipped, boolean force) {
         public static final PluginOptions NONE = new PluginOptions(false, Collections.emptySortedSet(), false);

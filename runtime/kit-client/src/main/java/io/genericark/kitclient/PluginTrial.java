@@ -88,7 +88,7 @@ public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCl
                 policy.shipped(),
                 directory.resolve("checked"),
                 origin == Origin.NEW ? List.of(copy) : List.of()));
-        try (TrialHost host = TrialHost.start(place, forTrial)) {
+        try (TrialHost host = TrialHost.inspect(place, forTrial)) {
             List<KitInfo> kits = usable(given, host.ready());
             requireSatisfied(dependents, given, host.ready());
             return new PluginTrial(PluginFiles.read(copy), kits);

@@ -154,12 +154,19 @@ public final class TrialHost implements AutoCloseable {
      * @throws IOException when the process cannot be started
      */
     public static TrialHost start(Place place) throws IOException {
-        return start(place, Optional.empty());
+        return start(place, PluginDirectories.only(place.plugins()));
     }
 
-    /** Starts one that checks the signatures of jars, if there is a policy. */
-    public static TrialHost start(Place place, Optional<SignaturePolicy> signatures) throws IOException {
-        TrialHost host = new TrialHost(place, new PluginDirectories(place.plugins(), Optional.empty(), signatures));
+    /** Starts one that also searches the jars for mistakes, and checks their signatures if there is a policy. */
+    public static TrialHost inspect(Place place, Optional<SignaturePolicy> signatures) throws IOException {
+        return start(
+                place,
+                new PluginDirectories(
+                        place.plugins(), Optional.empty(), signatures, PluginDirectories.Loading.INSPECTED));
+    }
+
+    private static TrialHost start(Place place, PluginDirectories plugins) throws IOException {
+        TrialHost host = new TrialHost(place, plugins);
         host.lease(Duration.ofDays(1));
         return host;
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -35,9 +36,10 @@ public record Scratch(Path directory) implements AutoCloseable {
     public static FromHost.Ready kits(Path scripts, Path plugins, Set<String> wanted)
             throws IOException, TrialHost.Lost, InterruptedException {
         try (Scratch scratch = make();
-                TrialHost host = TrialHost.start(
+                TrialHost host = TrialHost.inspect(
                         TrialHost.Place.of(scripts, plugins, scratch.directory.resolve("no-secrets"), scratch.directory)
-                                .only(wanted))) {
+                                .only(wanted),
+                        Optional.empty())) {
             return host.ready();
         }
     }

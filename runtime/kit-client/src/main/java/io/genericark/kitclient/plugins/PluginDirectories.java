@@ -11,12 +11,24 @@ import java.util.Optional;
  *     {@code installed}
  * @param signatures empty when jars need no signature
  */
-public record PluginDirectories(Path installed, Optional<Path> program, Optional<SignaturePolicy> signatures) {
+public record PluginDirectories(
+        Path installed, Optional<Path> program, Optional<SignaturePolicy> signatures, Loading loading) {
+
+    /** Whether the code of each jar is searched for mistakes, which takes time. */
+    public enum Loading {
+        PLAIN,
+        INSPECTED
+    }
 
     /** With absolute paths. */
     public PluginDirectories {
         installed = installed.toAbsolutePath().normalize();
         program = program.map(directory -> directory.toAbsolutePath().normalize());
+    }
+
+    /** For jars that are only loaded. */
+    public PluginDirectories(Path installed, Optional<Path> program, Optional<SignaturePolicy> signatures) {
+        this(installed, program, signatures, Loading.PLAIN);
     }
 
     /** For jars that need no signature. */

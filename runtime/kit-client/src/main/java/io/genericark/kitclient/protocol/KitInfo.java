@@ -2,6 +2,7 @@ package io.genericark.kitclient.protocol;
 
 import io.genericark.api.Ability;
 import io.genericark.api.KitDescriptor;
+import io.genericark.api.Preflight;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
  * @param hash of its files: the same on two nodes when they have the same kit
  * @param needs the functions of the host that it may use; empty when it is not restricted
  * @param policy the IAM policy that it needs, as JSON; empty for a kit that does not use AWS
+ * @param findings mistakes in its jar that do not keep it from loading
  */
 public record KitInfo(
         KitDescriptor descriptor,
@@ -23,8 +25,21 @@ public record KitInfo(
         String source,
         String hash,
         List<String> needs,
-        String policy) {
+        String policy,
+        List<Preflight.Finding> findings) {
+    /** A kit without findings. */
+    public KitInfo(
+            KitDescriptor descriptor,
+            SortedSet<Ability> abilities,
+            String source,
+            String hash,
+            List<String> needs,
+            String policy) {
+        this(descriptor, abilities, source, hash, needs, policy, List.of());
+    }
+
     public KitInfo {
+        findings = List.copyOf(findings);
         needs = List.copyOf(needs);
         abilities = Collections.unmodifiableSortedSet(new TreeSet<>(abilities));
     }

@@ -210,7 +210,8 @@ public final class Catalogue {
                         only.source(),
                         inService.hashInUse(name).orElse(only.hash()),
                         needs(only.kit()),
-                        IamPolicy.of(only.kit())));
+                        IamPolicy.of(only.kit()),
+                        jars.find(name).map(JarKits.LoadedJar::findings).orElse(List.of())));
             } else {
                 same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
             }

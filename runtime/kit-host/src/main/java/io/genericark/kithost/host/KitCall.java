@@ -20,6 +20,7 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the kit's method for an action, on the calling thread. */
 final class KitCall {
@@ -220,8 +221,12 @@ final class KitCall {
                 .orElse(true);
     }
 
-    private static Answer health(Health health) {
+    private static Answer health(@Nullable Health health) {
         return switch (health) {
+            case null ->
+                Answer.of(
+                        Outcome.UNKNOWN,
+                        "the check returned null. Next: make it return Health.healthy() or Health.failed(reason)");
             case Health.Healthy(Optional<String> warning) -> Answer.healthy(warning.orElse(""));
             case Health.Drifted(String reason) -> Answer.of(Outcome.DRIFTED, reason);
             case Health.Failed(String reason) -> Answer.of(Outcome.FAILED, reason);

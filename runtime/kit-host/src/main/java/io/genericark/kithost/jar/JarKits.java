@@ -1,11 +1,13 @@
 package io.genericark.kithost.jar;
 
+import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.PluginApi;
 import io.genericark.kitclient.plugins.PluginDirectories;
 import io.genericark.kitclient.plugins.PluginFiles;
 import io.genericark.kitclient.plugins.PluginFiles.PluginFile;
 import io.genericark.kitclient.plugins.PluginFiles.State;
+import io.genericark.kitclient.protocol.FindingText;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.files.FileName;
 import io.genericark.kithost.files.FoundKit;
@@ -22,17 +24,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.pf4j.PluginState;
 import org.pf4j.PluginWrapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The kits of a node's PF4J jars. Each jar has its own class loader with {@link SharedClasses} as parent, and sees the classes of
  * the jars that it depends on. A jar that cannot be loaded is refused without affecting the others; so is one that has neither a kit nor
- * dependents. Loaded once: a changed jar needs a new process. Loaded by one thread at a time; blocks while jars are read.
+ * dependents. Loaded once: a changed jar needs a new process. Thread-safe; blocks while jars are read.
  */
 public final class JarKits {
 
-    private static final String WITHOUT_KIT =
-            "no kit in this jar: no class with @Extension implements RecoveryKit in META-INF/extensions.idx; build it"
-                    + " with PF4J's annotation processor";
+    private static final Logger LOG = LoggerFactory.getLogger(JarKits.class);
+
+    private static final String WITHOUT_KIT = "no kit in this jar: ";
+    private static final String WITHOUT_KIT_CLASS =
+            "none of its classes implements RecoveryKit. Next: for a project that works, ark kit new NAME --lang java";
 
     private static final String IN_USE = ".in-use";
 
@@ -46,8 +52,9 @@ public final class JarKits {
      * A kit of a jar or zip.
      *
      * @param archive the file that it was loaded from: its source, or a private copy
+     * @param findings the mistakes in its jar
      */
-    public record LoadedJar(FoundKit found, Path archive, PluginFile plugin) {}
+    public record LoadedJar(FoundKit found, Path archive, PluginFile plugin, List<Preflight.Finding> findings) {}
 
     /** For directories that need not exist. */
     public JarKits(PluginDirectories directories) {
@@ -60,7 +67,7 @@ public final class JarKits {
      * @param found receives each kit
      * @param refusals receives each jar without a usable kit
      */
-    public void load(Consumer<FoundKit> found, Consumer<RefusedFile> refusals) {
+    public synchronized void load(Consumer<FoundKit> found, Consumer<RefusedFile> refusals) {
         if (!done) {
             done = true;
             loadAll(jars());
@@ -102,12 +109,10 @@ public final class JarKits {
         for (Optional<Jar> next = order.next(); next.isPresent(); next = order.next()) {
             Jar jar = next.get();
             try {
-                List<RecoveryKit> kits = load(plugins, jar.content().classes());
-                kits.forEach(kit -> add(kit, jar));
-                if (kits.isEmpty()) {
+                if (!load(plugins, jar)) {
                     withoutKits.add(jar);
                 }
-            } catch (RuntimeException | LinkageError e) {
+            } catch (Throwable e) { // whatever its code throws
                 refused.add(new RefusedFile(jar.file().toString(), reason(e)));
             }
         }
@@ -116,14 +121,14 @@ public final class JarKits {
                         new RefusedFile(jar.file().toString(), order.unmet(jar).orElseThrow())));
         withoutKits.stream()
                 .filter(jar -> !isNeeded(plugins, jar.descriptor().getPluginId()))
-                .forEach(jar -> refused.add(new RefusedFile(jar.file().toString(), WITHOUT_KIT)));
+                .forEach(jar -> refused.add(new RefusedFile(jar.file().toString(), whyNoKit(loader(plugins, jar)))));
     }
 
-    private void add(RecoveryKit kit, Jar jar) {
+    private void add(RecoveryKit kit, Jar jar, List<Preflight.Finding> findings) {
         FoundKit found = new FoundKit(kit, jar.file().toString(), jar.content().hash());
         Path archive = jar.content().archive();
         loaded.add(found);
-        byKit.put(kit.descriptor().name(), new LoadedJar(found, archive, PluginFiles.read(archive)));
+        byKit.put(kit.descriptor().name(), new LoadedJar(found, archive, PluginFiles.read(archive), findings));
     }
 
     private List<Jar> described(KitPlugins plugins, List<Path> files) {
@@ -157,14 +162,60 @@ public final class JarKits {
         return JarContent.ofCopy(file, copies);
     }
 
-    private static List<RecoveryKit> load(KitPlugins plugins, Path content) {
-        String plugin = plugins.loadPlugin(content);
-        if (plugins.startPlugin(plugin) != PluginState.STARTED) {
+    /** Returns whether the jar has a kit. One that fails does not affect the other kits of its jar. */
+    private boolean load(KitPlugins plugins, Jar jar) throws Exception {
+        String plugin = plugins.loadPlugin(jar.content().classes());
+        KitClassLoader loader = loader(plugins, jar);
+        PluginState state = loader.asContext(() -> {
+            SharedServices.prepare(loader);
+            return plugins.startPlugin(plugin);
+        });
+        if (state != PluginState.STARTED) {
             throw new IllegalStateException(whyNot(plugins.getPlugin(plugin)));
         }
-        List<RecoveryKit> kits = plugins.getExtensions(RecoveryKit.class, plugin);
-        kits.forEach(RecoveryKit::descriptor); // a kit that cannot describe itself is refused here
-        return kits;
+        KitClasses created = KitClasses.create(loader);
+        if (created.kits().isEmpty() && !created.failures().isEmpty()) {
+            throw new IllegalStateException(FindingText.of(created.failures()));
+        }
+        List<Preflight.Finding> findings = new ArrayList<>(created.failures());
+        if (!findings.isEmpty()) {
+            LOG.warn("{}: {}", jar.file(), FindingText.of(findings));
+        }
+        if (directories.loading() == PluginDirectories.Loading.INSPECTED
+                && !created.kits().isEmpty()) {
+            findings.addAll(inspect(plugins, jar, created.kits()));
+        }
+        created.kits().forEach(kit -> add(kit, jar, findings));
+        return !created.kits().isEmpty();
+    }
+
+    private static KitClassLoader loader(KitPlugins plugins, Jar jar) {
+        return (KitClassLoader) plugins.getPluginClassLoader(jar.descriptor().getPluginId());
+    }
+
+    private static List<Preflight.Finding> inspect(KitPlugins plugins, Jar jar, List<RecoveryKit> kits) {
+        boolean isComplete = jar.descriptor().getDependencies().stream()
+                .allMatch(needed -> plugins.getPlugin(needed.getPluginId()) != null);
+        try {
+            return JarInspection.of(loader(plugins, jar), kits, isComplete);
+        } catch (RuntimeException | LinkageError e) {
+            return List.of(new Preflight.Finding(
+                    Preflight.Severity.WARNING,
+                    "it is unknown whether this node has all classes that the jar needs",
+                    reason(e),
+                    "ark kit test " + jar.file().getFileName()));
+        }
+    }
+
+    private static String whyNoKit(KitClassLoader loader) {
+        try {
+            List<Preflight.Finding> unlisted = KitClasses.unlisted(loader).stream()
+                    .map(KitClasses::whyUnlisted)
+                    .toList();
+            return WITHOUT_KIT + (unlisted.isEmpty() ? WITHOUT_KIT_CLASS : FindingText.of(unlisted));
+        } catch (RuntimeException | LinkageError e) {
+            return WITHOUT_KIT + "its classes cannot be read: " + reason(e);
+        }
     }
 
     /** Whether another jar uses the classes of this one, which then needs no kit. */
@@ -179,7 +230,7 @@ public final class JarKits {
         return plugin.getPluginState() == PluginState.DISABLED
                 ? "it requires plugin-api " + requires + ", but this runtime has " + PluginApi.VERSION
                         + "; install a version that was built for this runtime"
-                : "the plugin " + plugin.getPluginId() + " could not be started; see the kit-host's log";
+                : "the plugin " + plugin.getPluginId() + " could not be started: " + plugin.getFailedException();
     }
 
     private static String reason(Throwable thrown) {

@@ -1,6 +1,7 @@
 package io.genericark.kithost.jar;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.pf4j.ClassLoadingStrategy;
 import org.pf4j.PluginClassLoader;
 import org.pf4j.PluginDescriptor;
@@ -20,6 +21,18 @@ final class KitClassLoader extends PluginClassLoader {
     KitClassLoader(PluginManager plugins, PluginDescriptor descriptor, ClassLoader host) {
         super(plugins, descriptor, new SharedClasses(host), ClassLoadingStrategy.APD);
         this.host = host;
+    }
+
+    /** Runs code of the jar with this as the thread's context class loader, in which libraries look for services and resources. */
+    <T> T asContext(Callable<T> code) throws Exception {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(this);
+        try {
+            return code.call();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
     }
 
     @Override

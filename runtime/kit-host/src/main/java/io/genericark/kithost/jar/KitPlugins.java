@@ -12,8 +12,6 @@ import java.util.jar.Manifest;
 import org.pf4j.CompoundPluginDescriptorFinder;
 import org.pf4j.CompoundPluginLoader;
 import org.pf4j.DefaultPluginLoader;
-import org.pf4j.ExtensionFinder;
-import org.pf4j.IndexedExtensionFinder;
 import org.pf4j.JarPluginLoader;
 import org.pf4j.JarPluginManager;
 import org.pf4j.ManifestPluginDescriptorFinder;
@@ -21,6 +19,7 @@ import org.pf4j.PluginClassLoader;
 import org.pf4j.PluginDescriptor;
 import org.pf4j.PluginDescriptorFinder;
 import org.pf4j.PluginLoader;
+import org.pf4j.PluginRuntimeException;
 import org.pf4j.PluginWrapper;
 import org.pf4j.PropertiesPluginDescriptorFinder;
 
@@ -40,11 +39,32 @@ final class KitPlugins extends JarPluginManager {
                 .anyMatch(version -> getVersionManager().checkVersionConstraint(version, range));
     }
 
-    /** Reads the description of a jar or unpacked zip without loading it. */
+    /**
+     * Reads the description of a jar or unpacked zip without loading it.
+     *
+     * @throws IllegalStateException when it has none
+     */
     PluginDescriptor describe(Path content) {
-        PluginDescriptor descriptor = getPluginDescriptorFinder().find(content);
-        validatePluginDescriptor(descriptor);
-        return descriptor;
+        try {
+            PluginDescriptor descriptor = getPluginDescriptorFinder().find(content);
+            validatePluginDescriptor(descriptor);
+            return descriptor;
+        } catch (PluginRuntimeException e) {
+            throw new IllegalStateException(whyUndescribed(content), e);
+        }
+    }
+
+    private static String whyUndescribed(Path content) {
+        if (Files.isDirectory(content)) {
+            return "it does not say which plugin it is. Next: add plugin.properties with plugin.id=NAME and"
+                    + " plugin.version=1.0.0 at the top of the zip";
+        }
+        try (var _ = new JarFile(content.toFile())) {
+            return "its manifest does not say which plugin it is. Next: add the lines 'Plugin-Id: NAME' and"
+                    + " 'Plugin-Version: 1.0.0' to META-INF/MANIFEST.MF";
+        } catch (IOException e) {
+            return "it is damaged, or no jar: " + e.getMessage() + ". Next: copy or build it again";
+        }
     }
 
     @Override
@@ -63,18 +83,6 @@ final class KitPlugins extends JarPluginManager {
                         return new KitClassLoader(KitPlugins.this, descriptor, host);
                     }
                 });
-    }
-
-    /**
-     * Without PF4J's check of optional dependencies. It begins with the first jar that has one, applies to all others, too, and needs
-     * another library.
-     */
-    @Override
-    protected ExtensionFinder createExtensionFinder() {
-        IndexedExtensionFinder finder = new IndexedExtensionFinder(this);
-        finder.setCheckForExtensionDependencies(false);
-        addPluginStateListener(finder);
-        return finder;
     }
 
     /** A jar is described in its manifest, an unpacked zip there or in plugin.properties. */

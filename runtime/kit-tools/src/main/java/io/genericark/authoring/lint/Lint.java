@@ -34,6 +34,7 @@ public final class Lint {
             return Optional.empty();
         }
         loaded.forEach(kit -> findings.addAll(DescriptorChecks.findings(kit)));
+        loaded.forEach(kit -> kit.findings().forEach(finding -> findings.add(LoadErrors.finding(kit, finding))));
         if (Files.isDirectory(path)) {
             findings.addAll(ExecutableFiles.findings(path));
             findings.addAll(StartedByOthers.findings(path));

@@ -1,5 +1,7 @@
 package io.genericark.authoring.lint;
 
+import io.genericark.api.Preflight;
+import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,13 @@ final class LoadErrors {
                 Integer.parseInt(String.valueOf(place.group(2))),
                 refused.reason(),
                 FIX);
+    }
+
+    static LintFinding finding(KitInfo kit, Preflight.Finding found) {
+        String text = found.what() + ": " + found.why();
+        return found.severity() == Preflight.Severity.ERROR
+                ? LintFinding.error(kit.source(), 0, text, found.next())
+                : LintFinding.warning(kit.source(), 0, text, found.next());
     }
 
     private static String file(Path source, String named) {

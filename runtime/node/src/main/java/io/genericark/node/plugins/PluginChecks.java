@@ -1,9 +1,11 @@
 package io.genericark.node.plugins;
 
+import io.genericark.api.Preflight;
 import io.genericark.kitclient.PluginTrial.Origin;
 import io.genericark.kitclient.plugins.PluginFiles;
 import io.genericark.kitclient.plugins.PluginFiles.PluginFile;
 import io.genericark.kitclient.plugins.PluginFiles.State;
+import io.genericark.kitclient.protocol.FindingText;
 import io.genericark.kitclient.protocol.KitInfo;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ final class PluginChecks {
     /**
      * What must keep working.
      *
-     * @param isForced a resource that is out of service need not fit
+     * @param isForced a resource that is out of service need not fit, and a new jar may have errors in its code
      */
     record Demands(List<KitUse> uses, boolean isForced) {
         /** For a jar that the cluster has agreed on. */
@@ -61,7 +63,24 @@ final class PluginChecks {
                 .filter(name -> !names.contains(name))
                 .toList();
         requireUnused(lost, demands, "be replaced by one without it");
-        return new Approval(kits, warningsOfFit(file, kits, demands));
+        var warnings = new ArrayList<>(warningsOfCode(file, kits, origin, demands));
+        warnings.addAll(warningsOfFit(file, kits, demands));
+        return new Approval(kits, warnings);
+    }
+
+    /** A jar that was installed before stays usable: the faulty part may be one that never runs here. */
+    private static List<String> warningsOfCode(PluginFile file, List<KitInfo> kits, Origin origin, Demands demands)
+            throws RefusedChangeException {
+        var findings =
+                kits.stream().flatMap(kit -> kit.findings().stream()).distinct().toList();
+        var errors = findings.stream()
+                .filter(finding -> finding.severity() == Preflight.Severity.ERROR)
+                .toList();
+        if (!errors.isEmpty() && origin == Origin.NEW && !demands.isForced()) {
+            throw new RefusedChangeException(file.fileName() + " cannot be used: " + FindingText.of(errors)
+                    + "; if that code never runs, repeat with --force");
+        }
+        return findings.stream().map(FindingText::of).toList();
     }
 
     /** If the file has replaced one of the program, that takes over, so resources may use its kits meanwhile. */

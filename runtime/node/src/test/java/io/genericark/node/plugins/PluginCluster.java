@@ -9,6 +9,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
+import io.genericark.api.Preflight;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
@@ -47,6 +48,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes in one process, with real files and the real replicated machine. A jar's manifest stands for its one kit. */
 final class PluginCluster implements AutoCloseable {
+    /** The version of a jar whose kit lacks a class. */
+    static final String INCOMPLETE = "9";
+
+    private static final Preflight.Finding MISSING_CLASS =
+            new Preflight.Finding(Preflight.Severity.ERROR, "it needs Words", "missing", "shade it");
+
     private final Path directory;
     private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
     private volatile ClusterState state = ClusterState.EMPTY;
@@ -210,7 +217,8 @@ final class PluginCluster implements AutoCloseable {
                         file.path().toString(),
                         "",
                         List.of(),
-                        "");
+                        "",
+                        file.version().equals(INCOMPLETE) ? List.of(MISSING_CLASS) : List.of());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

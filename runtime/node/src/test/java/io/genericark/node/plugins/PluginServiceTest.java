@@ -404,6 +404,22 @@ class PluginServiceTest {
                 .isInstanceOf(AdminReply.Failed.class);
     }
 
+    @Test
+    void aMissingClassRefusesOnlyANewJarThatIsNotForced() throws IOException {
+        var incomplete = cluster.jar("vendor", PluginCluster.INCOMPLETE, "port");
+
+        assertThat(change(A, PluginChange.INSTALL, incomplete, ALL)).contains("cannot be used: it needs Words");
+        assertThat(plugins(A)).isEmpty();
+
+        assertThat(change(A, PluginChange.INSTALL, incomplete, FORCED)).contains("it needs Words");
+        assertAllRun("vendor 9");
+
+        change(A, PluginChange.UPGRADE, two, ALL);
+        assertAllRun("vendor 2");
+        rollBack(A);
+        assertAllRun("vendor 9");
+    }
+
     private void createResource(String port) {
         cluster.accept(
                 new Command.CreateResource(Resource.of(DATA, "vendor", "", new TreeMap<>(Map.of("port", port)))));

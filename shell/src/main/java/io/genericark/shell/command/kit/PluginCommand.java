@@ -52,7 +52,8 @@ public final class PluginCommand {
 
         @Option(
                 names = "--force",
-                description = "accept a jar that does not fit the parameters of resources that are out of service")
+                description =
+                        "accept a jar with errors in its code, or one that does not fit the parameters of resources that are out of service")
         private boolean force;
 
         private PluginOptions options() {
