@@ -22,6 +22,7 @@ kit = {
     'summary': 'an NFSv4 server (NFS-Ganesha), serving files from a disk that moves with it',
     'version': '1.0',
     'needs': ['exec', 'processes', 'files', 'network'],
+    'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '10s', 'recover': '60s'},
     'parameters': {
         'directories': {'type': 'list', 'required': True, 'help': 'absolute paths to export; add new ones at the end, and keep the order'},

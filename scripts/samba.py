@@ -20,6 +20,7 @@ kit = {
     'summary': 'Samba, serving files from a disk that moves with it',
     'version': '1.0',
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
+    'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '15s', 'recover': '60s'},
     'parameters': {
         'state-directory': {'required': True, 'help': 'existing directory on the moving disk, outside of the shares: accounts and log'},

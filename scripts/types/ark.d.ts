@@ -16,6 +16,10 @@ declare namespace ark {
     remote?: boolean;
     /** False if its database cannot wait for standbys: the synchronous modes of replication are then refused. */
     synchronous?: boolean;
+    /** Whether it only leads clients to a node, as an address or a DNS record does: standbys then check its parents without it. */
+    address?: boolean;
+    /** Whether its preflight works while the children of the resource are in service on another node. */
+    standalonePreflight?: boolean;
     /** How long an action may take, such as '30s'. */
     timeouts?: Partial<Record<'restore' | 'remove' | 'quickCheck' | 'recover' | 'release', string>>;
     /** Parameters of its resources, by name. */

@@ -36,6 +36,8 @@ class Kit(TypedDict, total=False):
     python: Literal["system"]
     remote: bool
     synchronous: bool
+    address: bool
+    standalonePreflight: bool
     timeouts: Dict[str, str]
     parameters: Dict[str, Parameter]
 

@@ -1,5 +1,6 @@
 package io.genericark.api;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -42,7 +43,35 @@ public enum Ability {
     /** Acts on the standbys of a database: {@link ReplicaWatcher}. */
     WATCH_REPLICA,
     /** Judges the health of the machine: {@link NodeCheck}. */
-    NODE_CHECK;
+    NODE_CHECK,
+    /**
+     * The resource leads clients to a node, as an address, a route or a DNS record does. It provides no files and needs none, so a standby
+     * runs its preflight, and that of its parents, while it is in service elsewhere. No action belongs to this.
+     *
+     * @since 0.4.0
+     */
+    ADDRESS,
+    /**
+     * The preflight does not take what a child provides for an error, so a standby runs it although the children are in service elsewhere.
+     * See {@link Preflight.Severity#DEPENDENT}. No action belongs to this.
+     *
+     * @since 0.4.0
+     */
+    STANDALONE_PREFLIGHT;
+
+    /**
+     * Adds what a kit declares about itself to the abilities of its interfaces.
+     *
+     * @param kit the kit
+     * @param declared abilities to which no action belongs, such as {@link #ADDRESS}
+     * @return its abilities; unmodifiable
+     * @since 0.4.0
+     */
+    public static Set<Ability> of(RecoveryKit kit, Ability... declared) {
+        EnumSet<Ability> all = EnumSet.copyOf(of(kit));
+        Collections.addAll(all, declared);
+        return Set.copyOf(all);
+    }
 
     /**
      * Derives the abilities of a kit from the interfaces it implements.

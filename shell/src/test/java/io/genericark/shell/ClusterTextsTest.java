@@ -48,9 +48,8 @@ class ClusterTextsTest {
     /** These calls explain a numbered problem, or refuse a command. */
     private static final Set<String> REASONS = Set.of(
             "InterruptibleObject ",
-            "KitRehearsals ",
             "NodeStore the object that was made",
-            "PreflightMonitor ",
+            "ReadinessChecks ",
             "ResourceRemoval {}, and ",
             "StoreAnswers the store holds",
             "StoreClient the shared object",

@@ -1,5 +1,6 @@
 package io.genericark.crossregion;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.DeepCheck;
 import io.genericark.api.Health;
@@ -99,6 +100,11 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.ADDRESS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.genericark.routetable;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -25,6 +26,7 @@ import io.genericark.aws.WarmUpClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.pf4j.Extension;
 
@@ -63,6 +65,11 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.ADDRESS);
     }
 
     @Override

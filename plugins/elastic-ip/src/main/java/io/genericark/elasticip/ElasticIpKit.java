@@ -1,5 +1,6 @@
 package io.genericark.elasticip;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -16,6 +17,7 @@ import io.genericark.aws.WarmUpClients;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.pf4j.Extension;
 
 /**
@@ -51,6 +53,11 @@ public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipCha
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.ADDRESS);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.genericark.ipaddress;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.DeepCheck;
 import io.genericark.api.Health;
@@ -19,6 +20,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.pf4j.Extension;
 
 /**
@@ -57,6 +59,11 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.ADDRESS);
     }
 
     /** Reads the state once, so that everything is loaded for later actions. Errors are left to these. */

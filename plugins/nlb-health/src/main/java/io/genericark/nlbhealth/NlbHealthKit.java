@@ -21,7 +21,6 @@ import io.genericark.nlbhealth.NlbHealthSettings.Reply;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,9 +76,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
     /** The port closes with the kit-host. */
     @Override
     public Set<Ability> abilities() {
-        Set<Ability> abilities = EnumSet.of(Ability.NEEDS_ARK);
-        abilities.addAll(Ability.of(this));
-        return Set.copyOf(abilities);
+        return Ability.of(this, Ability.NEEDS_ARK, Ability.ADDRESS);
     }
 
     @Override

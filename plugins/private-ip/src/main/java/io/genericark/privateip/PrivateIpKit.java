@@ -1,5 +1,6 @@
 package io.genericark.privateip;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -18,6 +19,7 @@ import io.genericark.aws.WarmUpClients;
 import io.genericark.privateip.ObservedInterface.Metadata;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.pf4j.Extension;
 
 /** The kit {@code private-ip}. In service means that the address is a secondary private address of this node's network interface. */
@@ -47,6 +49,11 @@ public final class PrivateIpKit extends ReconcilingKit<ObservedInterface, Addres
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.ADDRESS);
     }
 
     /**

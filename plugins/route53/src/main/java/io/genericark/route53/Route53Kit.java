@@ -1,5 +1,6 @@
 package io.genericark.route53;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.pf4j.Extension;
@@ -83,6 +85,11 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.ADDRESS);
     }
 
     @Override

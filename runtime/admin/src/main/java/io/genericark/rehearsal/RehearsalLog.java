@@ -70,11 +70,9 @@ public record RehearsalLog(SortedMap<Tag, RehearsalComparison> resources, List<R
         return resources.values().stream().map(RehearsalComparison::last).toList();
     }
 
-    /** The resources that are worse than their baseline, or could not be checked as usual. */
-    public List<Tag> open() {
-        return resources.values().stream()
-                .filter(RehearsalComparison::isOpen)
-                .map(each -> each.last().tag())
-                .toList();
+    /** Whether the resource is worse than its baseline, or could not be checked as usual. */
+    public boolean isOpen(Tag tag) {
+        var comparison = resources.get(tag);
+        return comparison != null && comparison.isOpen();
     }
 }

@@ -41,7 +41,7 @@ class RehearsalLogTest {
         assertThat(night(LAB).worse()).isEmpty();
 
         assertThat(night(LAB).known()).containsExactly(LAB);
-        assertThat(log.open()).isEmpty();
+        assertThat(log.isOpen(VIP)).isFalse();
     }
 
     @Test
@@ -50,9 +50,9 @@ class RehearsalLogTest {
 
         assertThat(night(LAB, OFFICE).worse()).containsExactly(OFFICE);
         assertThat(night(LAB, OFFICE).worse()).containsExactly(OFFICE);
-        assertThat(log.open()).containsExactly(VIP);
+        assertThat(log.isOpen(VIP)).isTrue();
         assertThat(night(LAB).worse()).isEmpty();
-        assertThat(log.open()).isEmpty();
+        assertThat(log.isOpen(VIP)).isFalse();
     }
 
     @Test
@@ -93,7 +93,7 @@ class RehearsalLogTest {
         night(new RehearsalFindings(List.of(), List.of(OFFICE), BLIND.unchecked()));
 
         assertThat(night(BLIND).worse()).isEmpty();
-        assertThat(log.open()).isEmpty();
+        assertThat(log.isOpen(VIP)).isFalse();
     }
 
     @Test

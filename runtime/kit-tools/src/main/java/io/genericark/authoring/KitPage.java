@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The documentation of a kit as Markdown, generated from its descriptor. Pure. */
 public final class KitPage {
@@ -135,11 +136,10 @@ public final class KitPage {
 
     private static Optional<String> more(KitInfo kit) {
         String more = kit.abilities().stream()
-                .filter(ability ->
-                        ability != Ability.QUICK_CHECK && ability != Ability.RECOVER && ability != Ability.NEEDS_ARK)
-                .map(ability -> ability == Ability.ASYNCHRONOUS_ONLY
-                        ? "no synchronous mode"
-                        : KitAction.of(ability).summary())
+                .filter(ability -> ability != Ability.QUICK_CHECK && ability != Ability.RECOVER)
+                .flatMap(ability -> ability == Ability.ASYNCHRONOUS_ONLY
+                        ? Stream.of("no synchronous mode")
+                        : KitAction.of(ability).map(KitAction::summary).stream())
                 .collect(Collectors.joining(", "));
         return more.isEmpty() ? Optional.empty() : Optional.of(more);
     }

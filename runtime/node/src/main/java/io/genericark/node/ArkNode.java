@@ -103,7 +103,7 @@ public final class ArkNode implements AutoCloseable {
         LoopWiring.start(node, loop);
         Replicas.open(node, execution.kitHosts(), loop::view);
         var checks = ChecksWiring.open(node, execution.kitHosts(), membership::tryStore);
-        DrillRunner.open(node, loop::view, execution.executor(), membership.store(), checks.rehearsals());
+        DrillRunner.open(node, loop::view, execution.executor(), membership.store(), checks.readiness());
         monitoring.open();
         new AdminWiring(node, membership, kits, checks, monitoring).open(history, delays);
         LOG.info(

@@ -177,12 +177,11 @@ public enum KitAction {
         this.summary = summary;
     }
 
-    /** The first action that needs this ability. */
-    public static KitAction of(Ability ability) {
+    /** The first action that needs this ability; empty for one that a kit only declares. */
+    public static Optional<KitAction> of(Ability ability) {
         return Arrays.stream(values())
                 .filter(action -> action.ability == ability)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(ability + " has no row in KitAction"));
+                .findFirst();
     }
 
     /**

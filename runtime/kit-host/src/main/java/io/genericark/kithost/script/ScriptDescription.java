@@ -29,6 +29,8 @@ import java.util.Set;
  * remote   = false
  * python   = system
  * synchronous = true
+ * address  = false
+ * standalonePreflight = false
  * timeouts { restore = 30s, remove = 10s, quickCheck = 5s, recover = 30s, release = 0s }
  * parameters {
  *   port { type = integer, default = 8080, min = 1, max = 65535, help = "TCP port" }
@@ -40,10 +42,28 @@ import java.util.Set;
  */
 final class ScriptDescription {
 
-    private static final Set<String> KEYS =
-            Set.of("name", "summary", "version", "timeouts", "parameters", "needs", "remote", "synchronous", "python");
+    private static final Set<String> KEYS = Set.of(
+            "name",
+            "summary",
+            "version",
+            "timeouts",
+            "parameters",
+            "needs",
+            "remote",
+            "synchronous",
+            "python",
+            "address",
+            "standalonePreflight");
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
     private static final Set<String> PARAMETER = Set.of("type", "default", "min", "max", "values", "required", "help");
+
+    private static final List<Declaration> DECLARATIONS = List.of(
+            new Declaration("synchronous", false, Ability.ASYNCHRONOUS_ONLY),
+            new Declaration("address", true, Ability.ADDRESS),
+            new Declaration("standalonePreflight", true, Ability.STANDALONE_PREFLIGHT));
+
+    /** The flag, and its value, by which a script declares an ability that has no action. */
+    private record Declaration(String key, boolean value, Ability ability) {}
 
     private ScriptDescription() {}
 
@@ -100,13 +120,15 @@ final class ScriptDescription {
     /**
      * Adds the abilities that the kit declares to those of its actions.
      *
-     * @throws IllegalArgumentException when {@code synchronous} is neither true nor false
+     * @throws IllegalArgumentException when a declaration is neither true nor false
      */
     static Set<Ability> abilities(Config config, Set<Ability> ofActions) {
         try {
             Set<Ability> abilities = new HashSet<>(ofActions);
-            if (config.hasPath("synchronous") && !config.getBoolean("synchronous")) {
-                abilities.add(Ability.ASYNCHRONOUS_ONLY);
+            for (Declaration each : DECLARATIONS) {
+                if (config.hasPath(each.key()) && config.getBoolean(each.key()) == each.value()) {
+                    abilities.add(each.ability());
+                }
             }
             return abilities;
         } catch (ConfigException e) {

@@ -22,10 +22,10 @@ public record AdminWiring(
         var settings = node.settings();
         var logs = new NodeLogs(settings, node.replicatedState(), delays);
         var inspections = new NodeInspections(
-                node.self(), node.replicatedState(), monitoring.executor().kitHosts(), checks.preflights());
+                node.self(), node.replicatedState(), monitoring.executor().kitHosts(), checks.readiness());
         var answers = new OwnAnswers(
                 logs,
-                checks.rehearsals(),
+                checks.readiness(),
                 monitoring::report,
                 node.events()::post,
                 kits.pushed(),

@@ -8,7 +8,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.kitclient.protocol.AnswerText;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
-import io.genericark.node.checks.PreflightMonitor;
+import io.genericark.node.checks.ReadinessScheduler;
 import io.genericark.node.checks.StandbyPreflights;
 import io.genericark.node.common.ReplicatedState;
 import io.genericark.node.execution.KitAnswers;
@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Has this node's kits check resources, without changing anything. Blocks as long as the kits do. */
-record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, PreflightMonitor preflights) {
+record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts kitHosts, ReadinessScheduler readiness) {
     AdminReply inspect(AdminRequest.Inspect inspect) {
         var state = replicatedState.state();
         var resource = state.resources().get(inspect.tag());
@@ -71,7 +71,7 @@ record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts ki
     AdminReply examine(AdminRequest.Scope scope) {
         try {
             return new AdminReply.Examined(
-                    preflights.now(scope == AdminRequest.Scope.ALL ? r -> true : preflights::usesAws));
+                    readiness.preflight(scope == AdminRequest.Scope.ALL ? r -> true : readiness::usesAws));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new AdminReply.Failed(Failure.UNAVAILABLE, "the node is stopping");

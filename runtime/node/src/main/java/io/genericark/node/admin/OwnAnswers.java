@@ -4,7 +4,7 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.node.NodeEvent;
-import io.genericark.node.checks.RehearsalScheduler;
+import io.genericark.node.checks.ReadinessScheduler;
 import io.genericark.node.kits.PushedKits;
 import io.genericark.node.plugins.PluginService;
 import java.util.function.Consumer;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** What this node answers to requests that name it, whichever node they were given to. */
 record OwnAnswers(
         NodeLogs logs,
-        RehearsalScheduler rehearsals,
+        ReadinessScheduler readiness,
         Supplier<NodeReport> report,
         Consumer<NodeEvent> events,
         PushedKits pushed,
@@ -27,9 +27,9 @@ record OwnAnswers(
             case AdminRequest.Measurements asked -> logs.measurements(asked);
             case AdminRequest.KitEdits asked -> pushed.edits(asked);
             case AdminRequest.Checks _ -> checks();
-            case AdminRequest.Rehearse asked -> rehearsals.begin(asked.tags());
-            case AdminRequest.Rehearsals _ -> rehearsals.results();
-            case AdminRequest.AcceptRehearsal asked -> rehearsals.accept(asked.tags());
+            case AdminRequest.Rehearse asked -> readiness.rehearse(asked.tags());
+            case AdminRequest.Rehearsals _ -> readiness.rehearsed();
+            case AdminRequest.AcceptRehearsal asked -> readiness.accept(asked.tags());
             case AdminRequest.PluginStep step -> plugins.answer(step);
             case AdminRequest.InspectOn asked ->
                 background.answer(

@@ -11,18 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** Schedules the periodic checks. Operators can ask for preflights and rehearsals, too. */
-public record ChecksWiring(PreflightMonitor preflights, RehearsalScheduler rehearsals) {
+/** Schedules the periodic checks. Operators can ask for those of readiness, too. */
+public record ChecksWiring(ReadinessScheduler readiness) {
 
     public static ChecksWiring open(NodeContext node, KitHosts kitHosts, Supplier<Optional<Diagnostic>> tryStore) {
         var self = node.self();
         var settings = node.settings();
         var port = new NodeCheckPort(node, kitHosts);
-        var preflights = new PreflightMonitor(self, settings.preflightInterval(), port, node.clocks()::bootNanos);
-        node.every(
-                settings.preflightInterval().isZero() ? PreflightMonitor.AGAIN : settings.preflightInterval(),
-                "preflights",
-                preflights::tick);
         var standbys = new StandbyMonitor(self, settings.standbyInterval(), port, node.clocks()::bootNanos);
         node.every(settings.standbyInterval(), "standby checks", standbys::tick);
         var unknown = new UnknownChecks(self, node.clocks()::bootNanos);
@@ -47,26 +42,22 @@ public record ChecksWiring(PreflightMonitor preflights, RehearsalScheduler rehea
             health.tick();
         });
 
-        return new ChecksWiring(preflights, openRehearsals(node, kitHosts, tryStore));
-    }
-
-    private static RehearsalScheduler openRehearsals(
-            NodeContext node, KitHosts kitHosts, Supplier<Optional<Diagnostic>> tryStore) {
         var file = new RehearsalFile(node.directory());
         var thread = Executors.newSingleThreadExecutor(
-                Thread.ofVirtual().name("rehearsal").factory());
+                Thread.ofVirtual().name("readiness check").factory());
         node.open(thread::shutdownNow);
-        var rehearsals = new RehearsalScheduler(
-                node.self(),
-                node.settings().rehearsalTime(),
-                node::state,
-                new StoreRehearsals(new KitRehearsals(node.self(), node::state, kitHosts), tryStore),
-                file.read(),
-                file::write,
-                () -> Instant.ofEpochMilli(node.clocks().wallMillis()).atZone(ZoneId.systemDefault()),
-                thread);
-        node.problems().ask(rehearsals::problems);
-        node.every(RehearsalScheduler.AGAIN, "rehearsals", rehearsals::tick);
-        return rehearsals;
+        var schedule = new ReadinessScheduler.Schedule(
+                settings.preflightInterval(),
+                settings.rehearsalTime(),
+                node.clocks()::bootNanos,
+                () -> clock.instant().atZone(ZoneId.systemDefault()));
+        var readiness = new ReadinessScheduler(
+                new ReadinessChecks(self, port, tryStore), schedule, file.read(), file::write, thread);
+        node.problems().ask(readiness::problems);
+        node.every(
+                settings.preflightInterval().isZero() ? ReadinessScheduler.AGAIN : settings.preflightInterval(),
+                "readiness checks",
+                readiness::tick);
+        return new ChecksWiring(readiness);
     }
 }

@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class FencingMonitor {
     static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
 
-    /** A problem is checked again sooner, so that it disappears soon after it is fixed. */
-    private static final Duration AGAIN = Duration.ofMinutes(5);
-
     private final NodeId self;
     private final Duration interval;
     private final CheckPort outside;
@@ -81,7 +78,8 @@ final class FencingMonitor {
                 .toList();
         var problems = new ArrayList<Diagnostic>();
         found.forEach((target, finished) -> problems.addAll(problems(target, finished, elsewhere)));
-        var next = problems.isEmpty() || interval.compareTo(AGAIN) < 0 ? interval : AGAIN;
+        var again = ReadinessScheduler.AGAIN;
+        var next = problems.isEmpty() || interval.compareTo(again) < 0 ? interval : again;
         return new Done(settings, targets, nanoTime.getAsLong() + next.toNanos(), List.copyOf(problems));
     }
 
@@ -96,7 +94,11 @@ final class FencingMonitor {
                                 ? wrongTarget(f)
                                 : problem(severity(f), target, f.what() + ": " + f.why(), f.next()))
                         .toList()
-                : List.of(problem(severity(finished.outcome()), target, finished.reason(), ""));
+                : List.of(problem(
+                        KitAnswers.isRefusal(finished.outcome()) ? Severity.ERROR : Severity.INFO,
+                        target,
+                        finished.reason(),
+                        ""));
     }
 
     private Diagnostic wrongTarget(Preflight.Finding finding) {
@@ -111,24 +113,6 @@ final class FencingMonitor {
             case OK, UNKNOWN, HELD, DEPENDENT -> Severity.INFO;
             case WARNING -> Severity.WARNING;
             case ERROR -> Severity.ERROR;
-        };
-    }
-
-    /** Only a refusal shows that it would fail; anything else leaves that open. */
-    private static Severity severity(Outcome outcome) {
-        return switch (outcome) {
-            case DENIED, BROKEN, NOT_STARTED -> Severity.ERROR;
-            case OK,
-                    HEALTHY,
-                    DRIFTED,
-                    FAILED,
-                    UNKNOWN,
-                    UNANSWERED,
-                    TRANSIENT,
-                    INDETERMINATE,
-                    TIMED_OUT,
-                    CANCELLED,
-                    UNSUPPORTED -> Severity.INFO;
         };
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.node.checks;
 
+import io.genericark.api.Ability;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.core.NodeId;
@@ -16,52 +17,52 @@ import java.util.stream.Stream;
 
 /** What a preflight can tell on a node that does not have the resource in service. A kit sees only its machine; this adds the cluster. Pure. */
 public final class StandbyPreflights {
-    /** They lead clients to a node, and provide nothing that the preflight of a parent could miss. */
-    private static final Set<String> ADDRESSES = Set.of(
-            "ip-address",
-            "private-ip",
-            "elastic-ip",
-            "ec2-routetable",
-            "cross-region-tgw",
-            "route53",
-            "nlb-health",
-            "ocf:heartbeat:IPaddr",
-            "ocf:heartbeat:IPaddr2");
-
-    /** Their preflights do not take a missing child for an error. */
-    private static final Set<String> WITHOUT_CHILDREN = Set.of("ip-address", "filesystem", "nfs-server", "samba");
+    /** OCF has no way to declare this. */
+    private static final Set<String> OCF_ADDRESSES = Set.of("ocf:heartbeat:IPaddr", "ocf:heartbeat:IPaddr2");
 
     private StandbyPreflights() {}
 
-    static boolean isUnit(Resource resource) {
-        return resource.kit().startsWith("systemd:");
+    /** Whether its preflight runs unasked. That of an OCF agent does not, nor one that may miss what the children provide. */
+    static boolean isRegular(ClusterState state, Resource resource, List<KitInfo> kits) {
+        return abilities(resource, kits).contains(Ability.PREFLIGHT)
+                && providers(state, resource, kits).findAny().isEmpty();
     }
 
-    /** Whether the files that the kit checks may exist only while the children of the resource are in service. */
-    static boolean needsChildren(ClusterState state, Resource resource, List<KitInfo> kits) {
-        var name = KitCompatibility.bare(resource.kit());
-        var usesAws = kits.stream()
-                .anyMatch(kit ->
-                        kit.descriptor().name().equals(name) && !kit.policy().isEmpty());
-        return !usesAws
-                && !isUnit(resource)
-                && !WITHOUT_CHILDREN.contains(name)
-                && !providers(state, resource).isEmpty();
-    }
-
-    /** Whether all that may provide files is in service on this node. */
-    static boolean hasChildren(ClusterState state, Resource resource, NodeId node) {
-        return providers(state, resource).stream()
+    /** Whether all that the preflight needs of the children is in service on this node. */
+    static boolean hasChildren(ClusterState state, Resource resource, NodeId node, List<KitInfo> kits) {
+        return providers(state, resource, kits)
                 .allMatch(child -> state.statusOf(child, node).state().inService());
     }
 
-    private static List<Tag> providers(ClusterState state, Resource resource) {
-        return below(state, resource.tag())
-                .filter(tag -> {
-                    var child = state.resources().get(tag);
-                    return child != null && !ADDRESSES.contains(KitCompatibility.bare(child.kit()));
-                })
-                .toList();
+    static boolean usesAws(Resource resource, List<KitInfo> kits) {
+        return kit(resource, kits).filter(kit -> !kit.policy().isEmpty()).isPresent();
+    }
+
+    /** The children that may provide files which the preflight checks. */
+    private static Stream<Tag> providers(ClusterState state, Resource resource, List<KitInfo> kits) {
+        var own = abilities(resource, kits);
+        if (own.contains(Ability.STANDALONE_PREFLIGHT) || own.contains(Ability.ADDRESS) || usesAws(resource, kits)) {
+            return Stream.empty();
+        }
+        return below(state, resource.tag()).filter(tag -> {
+            var child = state.resources().get(tag);
+            return child != null && !abilities(child, kits).contains(Ability.ADDRESS);
+        });
+    }
+
+    /** Kits for units and agents are made on demand, and are not among {@code kits}. */
+    private static Set<Ability> abilities(Resource resource, List<KitInfo> kits) {
+        if (resource.kit().startsWith("systemd:")) {
+            return Set.of(Ability.PREFLIGHT, Ability.STANDALONE_PREFLIGHT);
+        }
+        return OCF_ADDRESSES.contains(resource.kit())
+                ? Set.of(Ability.ADDRESS)
+                : kit(resource, kits).<Set<Ability>>map(KitInfo::abilities).orElse(Set.of());
+    }
+
+    private static Optional<KitInfo> kit(Resource resource, List<KitInfo> kits) {
+        var name = KitCompatibility.bare(resource.kit());
+        return kits.stream().filter(kit -> kit.descriptor().name().equals(name)).findFirst();
     }
 
     private static Stream<Tag> below(ClusterState state, Tag tag) {
@@ -97,12 +98,5 @@ public final class StandbyPreflights {
         return reason.map(why ->
                         new Finding(Severity.OK, finding.what(), finding.why() + "; as expected, because " + why, ""))
                 .orElse(new Finding(Severity.UNKNOWN, finding.what(), finding.why(), finding.next()));
-    }
-
-    /** The epoch under which the resource is in service on this node; 0 when it is not. */
-    static long servedEpoch(ClusterState state, Tag tag, NodeId node) {
-        return state.statusOf(tag, node).state().inService()
-                ? state.placementOf(tag).epoch()
-                : 0;
     }
 }

@@ -14,7 +14,7 @@ import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.node.checks.RehearsalScheduler;
+import io.genericark.node.checks.ReadinessScheduler;
 import io.genericark.node.common.InjectedCut;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.NodeLog;
@@ -50,7 +50,7 @@ public final class DrillRunner implements AutoCloseable {
     private final Supplier<NodeView> view;
     private final NodeExecutor executor;
     private final Ports.Store store;
-    private final RehearsalScheduler rehearsals;
+    private final ReadinessScheduler readiness;
     private final DrillAgent agent = new DrillAgent();
     private final Semaphore news = new Semaphore(0);
     private final Thread thread = Thread.ofPlatform().name("drills").daemon().unstarted(this::run);
@@ -66,12 +66,12 @@ public final class DrillRunner implements AutoCloseable {
             Supplier<NodeView> view,
             NodeExecutor executor,
             Ports.Store store,
-            RehearsalScheduler rehearsals) {
+            ReadinessScheduler readiness) {
         this.node = node;
         this.view = view;
         this.executor = executor;
         this.store = store;
-        this.rehearsals = rehearsals;
+        this.readiness = readiness;
     }
 
     public static void open(
@@ -79,8 +79,8 @@ public final class DrillRunner implements AutoCloseable {
             Supplier<NodeView> view,
             NodeExecutor executor,
             Ports.Store store,
-            RehearsalScheduler rehearsals) {
-        var runner = node.open(new DrillRunner(node, view, executor, store, rehearsals));
+            ReadinessScheduler readiness) {
+        var runner = node.open(new DrillRunner(node, view, executor, store, readiness));
         node.replicatedState().onState(state -> {
             if (state.drills().open().findAny().isPresent()) {
                 runner.news.release();
@@ -166,7 +166,7 @@ public final class DrillRunner implements AutoCloseable {
         return new DrillAgent.Machine(
                 Version.TEXT,
                 unable,
-                rehearsals.worst(tags).map(Diagnostic::text).orElse(""));
+                readiness.worst(tags).map(Diagnostic::text).orElse(""));
     }
 
     private boolean isSupervised() {

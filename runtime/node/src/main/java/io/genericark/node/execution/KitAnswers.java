@@ -27,6 +27,11 @@ public final class KitAnswers {
         }
     }
 
+    /** Whether the outcome of a check shows that the action itself would fail. Any other error leaves that open. */
+    public static boolean isRefusal(Outcome outcome) {
+        return outcome == Outcome.DENIED || outcome == Outcome.BROKEN || outcome == Outcome.NOT_STARTED;
+    }
+
     /** Why the wait for an answer of the kit-host failed, for the operator. */
     public static String whyMissing(Exception failure) {
         if (failure instanceof TimeoutException) {

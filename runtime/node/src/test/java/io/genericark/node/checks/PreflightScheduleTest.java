@@ -22,7 +22,10 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.rehearsal.RehearsalLog;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Node {@code b} with kits that report what a test sets up. Time moves only when a test moves it. */
-class PreflightMonitorTest implements StrictCheckPort {
+class PreflightScheduleTest implements StrictCheckPort {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final Tag VIP = new Tag("vip");
@@ -45,7 +48,13 @@ class PreflightMonitorTest implements StrictCheckPort {
     private static final Preflight.Finding BUSY = finding(Preflight.Severity.UNKNOWN, "ec2:ReplaceRoute");
 
     private final List<Tag> examined = new ArrayList<>();
-    private final PreflightMonitor monitor = new PreflightMonitor(B, HOUR, this, () -> nanos());
+    private final ReadinessScheduler monitor = new ReadinessScheduler(
+            new ReadinessChecks(B, this, Optional::empty),
+            new ReadinessScheduler.Schedule(
+                    HOUR, Optional.empty(), this::nanos, () -> Instant.EPOCH.atZone(ZoneOffset.UTC)),
+            RehearsalLog.EMPTY,
+            _ -> {},
+            Runnable::run);
     private ClusterState state = ClusterState.EMPTY;
     private Outcome outcome = Outcome.OK;
     private List<Preflight.Finding> findings = List.of(FINE);
@@ -111,13 +120,13 @@ class PreflightMonitorTest implements StrictCheckPort {
         monitor.tick();
         for (var unknown : List.of(List.of(FINE, BUSY), List.of(BUSY))) {
             findings = unknown;
-            monitor.now(r -> true);
+            monitor.preflight(r -> true);
             assertThat(problems()).containsExactly("ec2:ReplaceRoute");
         }
         for (var unknown : List.of(Outcome.TIMED_OUT, Outcome.CANCELLED, Outcome.TRANSIENT)) {
             outcome = unknown;
             findings = List.of();
-            monitor.now(r -> true);
+            monitor.preflight(r -> true);
             assertThat(problems()).as(unknown.name()).containsExactly("ec2:ReplaceRoute");
         }
     }
@@ -125,7 +134,7 @@ class PreflightMonitorTest implements StrictCheckPort {
     @Test
     void whatIsOnlyUnknownIsToldToNobodyButTheOneWhoAsks() throws InterruptedException {
         findings = List.of(BUSY);
-        assertThat(monitor.now(r -> true))
+        assertThat(monitor.preflight(r -> true))
                 .singleElement()
                 .satisfies(e -> assertThat(e.findings())
                         .extracting(f -> f.severity())
@@ -168,6 +177,22 @@ class PreflightMonitorTest implements StrictCheckPort {
     }
 
     @Test
+    void aVendorsKitIsScheduledByWhatItDeclares() {
+        var anycast = new Tag("anycast");
+        var share = new Tag("share");
+        var front = new Tag("front");
+        create(anycast, "anycast", Map.of(B, 1));
+        create(WEB, "web", Map.of(B, 1));
+        create(share, "share", Map.of(B, 1));
+        create(front, "web", Map.of(B, 1));
+        apply(new Command.Depend(WEB, anycast));
+        apply(new Command.Depend(share, WEB));
+        apply(new Command.Depend(front, share));
+        monitor.tick();
+        assertThat(examined).containsExactlyInAnyOrder(VIP, anycast, WEB, share);
+    }
+
+    @Test
     void aRestoreEndsAFindingAtOnceEvenIfTheNextPreflightTellsNothing() throws InterruptedException {
         findings = List.of(DENIED);
         monitor.tick();
@@ -183,7 +208,7 @@ class PreflightMonitorTest implements StrictCheckPort {
         var agent = new Tag("agent");
         create(agent, "ocf:heartbeat:Dummy", Map.of(B, 1));
         findings = List.of(DENIED);
-        monitor.now(r -> r.tag().equals(agent));
+        monitor.preflight(r -> r.tag().equals(agent));
         assertThat(state.preflights().of(agent, B)).hasSize(1);
         findings = List.of(FINE);
         pass(Duration.ofMinutes(5));
@@ -212,7 +237,7 @@ class PreflightMonitorTest implements StrictCheckPort {
     }
 
     private List<Preflight.Severity> severities(Tag tag) throws InterruptedException {
-        return monitor.now(r -> r.tag().equals(tag)).getFirst().findings().stream()
+        return monitor.preflight(r -> r.tag().equals(tag)).getFirst().findings().stream()
                 .map(Preflight.Finding::severity)
                 .toList();
     }
@@ -225,10 +250,12 @@ class PreflightMonitorTest implements StrictCheckPort {
     @Test
     void whoAsksGetsEveryResourceOfThisNodeWhoseKitCanExamine() throws InterruptedException {
         create(WEB, "web", Map.of(B, 1));
-        assertThat(monitor.now(r -> true)).extracting(Examination::tag).containsExactly(VIP, WEB);
-        assertThat(monitor.now(monitor::usesAws)).extracting(Examination::tag).containsExactly(VIP);
+        assertThat(monitor.preflight(r -> true)).extracting(Examination::tag).containsExactly(VIP, WEB);
+        assertThat(monitor.preflight(monitor::usesAws))
+                .extracting(Examination::tag)
+                .containsExactly(VIP);
         outcome = Outcome.UNSUPPORTED;
-        assertThat(monitor.now(r -> true)).isEmpty();
+        assertThat(monitor.preflight(r -> true)).isEmpty();
     }
 
     private List<String> problems() {
@@ -257,10 +284,12 @@ class PreflightMonitorTest implements StrictCheckPort {
         return new Preflight.Finding(severity, what, "why", "next");
     }
 
-    private static KitInfo kit(String name, String policy) {
+    private static KitInfo kit(String name, String policy, Ability... declared) {
+        var abilities = new TreeSet<>(List.of(declared));
+        abilities.add(Ability.PREFLIGHT);
         return new KitInfo(
                 new KitDescriptor(name, "1.0", name, List.of(), ActionTimeouts.DEFAULT),
-                new TreeSet<>(List.of(Ability.PREFLIGHT)),
+                abilities,
                 "/kits/" + name,
                 "1",
                 List.of(),
@@ -276,7 +305,11 @@ class PreflightMonitorTest implements StrictCheckPort {
 
     @Override
     public List<KitInfo> kits() {
-        return List.of(kit("ec2-routetable", "{}"), kit("web", ""));
+        return List.of(
+                kit("ec2-routetable", "{}", Ability.ADDRESS),
+                kit("web", ""),
+                kit("anycast", "", Ability.ADDRESS),
+                kit("share", "", Ability.STANDALONE_PREFLIGHT));
     }
 
     @Override

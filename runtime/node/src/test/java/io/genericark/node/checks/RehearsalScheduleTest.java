@@ -3,6 +3,11 @@ package io.genericark.node.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
+import io.genericark.api.Ability;
+import io.genericark.api.ActionTimeouts;
+import io.genericark.api.KitDescriptor;
+import io.genericark.api.Preflight.Finding;
+import io.genericark.api.Preflight.Severity;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -13,7 +18,10 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
-import io.genericark.rehearsal.RehearsalFindings;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.rehearsal.RehearsalLog;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -25,11 +33,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class RehearsalSchedulerTest {
+class RehearsalScheduleTest implements StrictCheckPort {
     private static final NodeId A = new NodeId("node-a");
     private static final NodeId B = new NodeId("node-b");
     private static final Tag VIP = new Tag("vip");
@@ -42,6 +52,7 @@ class RehearsalSchedulerTest {
     private ClusterState state = ClusterState.EMPTY;
     private ZonedDateTime now = ZonedDateTime.parse("2027-03-27T12:00+01:00[Europe/Berlin]");
     private List<Diagnostic> found = List.of();
+    private List<Diagnostic> foundByPreflight = List.of();
     private RehearsalLog stored = RehearsalLog.EMPTY;
 
     @BeforeEach
@@ -59,13 +70,42 @@ class RehearsalSchedulerTest {
         state = applied.state();
     }
 
-    private RehearsalScheduler scheduler(Optional<LocalTime> nightly) {
-        RehearsalScheduler.Kits kits = resource -> {
+    private ReadinessScheduler scheduler(Optional<LocalTime> nightly) {
+        var schedule = new ReadinessScheduler.Schedule(
+                Duration.ofHours(1), nightly, () -> TimeUnit.SECONDS.toNanos(now.toEpochSecond()), () -> now);
+        return new ReadinessScheduler(
+                new ReadinessChecks(A, this, Optional::empty), schedule, stored, log -> stored = log, tasks::add);
+    }
+
+    @Override
+    public ClusterState state() {
+        return state;
+    }
+
+    @Override
+    public List<KitInfo> kits() {
+        var descriptor = new KitDescriptor("kit", "1.0", "", List.of(), ActionTimeouts.DEFAULT);
+        return List.of(new KitInfo(descriptor, new TreeSet<>(Set.of(Ability.PREFLIGHT)), "", "", List.of(), ""));
+    }
+
+    @Override
+    public CompletableFuture<FromHost.Finished> inspect(
+            KitAction action, Resource resource, Map<String, String> parameters, long timeoutMillis) {
+        var problems = new ArrayList<>(action == KitAction.PLAN ? List.of() : foundByPreflight);
+        if (action == KitAction.DEEP_PREFLIGHT) {
             rehearsed.add(resource.tag() + " " + now.toLocalDateTime());
-            return Optional.of(new RehearsalFindings(List.of(), found, List.of()));
-        };
-        return new RehearsalScheduler(
-                A, nightly, () -> state, kits, stored, log -> stored = log, () -> now, tasks::add);
+            problems.addAll(found);
+        }
+        var findings = new ArrayList<>(List.of(new Finding(Severity.OK, "the rest", "", "")));
+        problems.forEach(each -> findings.add(
+                new Finding(Severity.valueOf(each.severity().name()), each.what(), each.why(), each.next())));
+        return CompletableFuture.completedFuture(new FromHost.Finished(
+                1, Outcome.OK, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
+    }
+
+    @Override
+    public void propose(Command command) {
+        apply(command);
     }
 
     private void work() {
@@ -74,7 +114,7 @@ class RehearsalSchedulerTest {
         }
     }
 
-    private void pass(RehearsalScheduler scheduler, Duration time) {
+    private void pass(ReadinessScheduler scheduler, Duration time) {
         for (var end = now.plus(time); now.isBefore(end); ) {
             now = now.plusMinutes(1);
             scheduler.tick();
@@ -82,9 +122,9 @@ class RehearsalSchedulerTest {
         }
     }
 
-    private void rehearse(RehearsalScheduler scheduler, Diagnostic... problems) {
+    private void rehearse(ReadinessScheduler scheduler, Diagnostic... problems) {
         found = List.of(problems);
-        scheduler.begin(Set.of(VIP));
+        scheduler.rehearse(Set.of(VIP));
         work();
     }
 
@@ -108,11 +148,11 @@ class RehearsalSchedulerTest {
     void aRequestIsPendingUntilItsResultIsThere() {
         var scheduler = scheduler(Optional.empty());
 
-        assertThat(scheduler.begin(Set.of(VIP, ELSEWHERE)))
+        assertThat(scheduler.rehearse(Set.of(VIP, ELSEWHERE)))
                 .isEqualTo(new AdminReply.Rehearsed(new TreeSet<>(Set.of(VIP)), List.of(), List.of()));
 
         work();
-        assertThat(scheduler.results())
+        assertThat(scheduler.rehearsed())
                 .isEqualTo(new AdminReply.Rehearsed(new TreeSet<>(), stored.latest(), stored.days()));
         assertThat(stored.latest()).hasSize(1);
     }
@@ -131,7 +171,7 @@ class RehearsalSchedulerTest {
         found = List.of();
         pass(restarted, Duration.ofDays(1));
         assertThat(restarted.problems()).isEmpty();
-        assertThat(rehearsed).hasSize(3).last().isEqualTo("vip 2027-03-27T12:05");
+        assertThat(rehearsed).hasSize(3).last().isEqualTo("vip 2027-03-27T12:01");
     }
 
     @Test
@@ -162,6 +202,40 @@ class RehearsalSchedulerTest {
         apply(new Command.ReportPreflight(A, 1, VIP, List.of(NO_ROUTE)));
 
         assertThat(scheduler.problems()).isEmpty();
+    }
+
+    @Test
+    void aRehearsalRenewsWhatTheClusterKnowsOfThePreflight() {
+        var scheduler = scheduler(Optional.empty());
+        rehearse(scheduler);
+        var denied = Diagnostic.error("ReplaceRoute is denied", "", "");
+
+        foundByPreflight = List.of(denied);
+        rehearse(scheduler, NO_ROUTE);
+        assertThat(state.preflights().of(VIP, A)).containsExactly(denied);
+        assertThat(scheduler.problems())
+                .singleElement()
+                .extracting(Diagnostic::why)
+                .isEqualTo("deleted");
+
+        foundByPreflight = List.of();
+        rehearse(scheduler);
+        assertThat(state.preflights().of(VIP, A)).isEmpty();
+    }
+
+    @Test
+    void whatGotWorseIsRehearsedEveryFiveMinutesHoweverOftenTheDoctorAsks() throws InterruptedException {
+        var scheduler = scheduler(Optional.empty());
+        rehearse(scheduler);
+        rehearse(scheduler, NO_ROUTE);
+        rehearsed.clear();
+
+        for (int minute = 0; minute < 12; minute++) {
+            scheduler.preflight(_ -> true);
+            pass(scheduler, Duration.ofMinutes(1));
+        }
+
+        assertThat(rehearsed).containsExactly("vip 2027-03-27T12:05", "vip 2027-03-27T12:10");
     }
 
     @Test
