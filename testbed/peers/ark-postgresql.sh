@@ -10,6 +10,7 @@ start_machine() { boot "$1" "$HERE/ark-node"; }
 create_cluster() {
   local n directories=() policies=(--policy "replication=$REPLICATION")
   install -D -m 644 -t "$KITS" "$ARK_ROOT/scripts/postgresql.py"
+  cp -r "$ARK_ROOT"/scripts/{ark_database,ark_postgresql} "$KITS"
   for n in $(machines); do directories+=("n$n/data-directory=$RUN/disk.n$n/data"); done
   if [ "$REPLICATION" = asynchronous ]; then policies+=(--policy accept-loss=1MB); fi # Patroni's default
   start_nodes

@@ -4,6 +4,7 @@ import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
@@ -156,6 +157,11 @@ class ScriptTypesTest {
         copy("types/ark.pyi");
         List<String> mypy = List.of("env", "MYPYPATH=types", "mypy", "--check-untyped-defs", "--no-strict-optional");
         for (Path sample : samples("py")) {
+            for (Path helper : PythonImports.of(sample)) {
+                String name = SCRIPTS.relativize(helper).toString();
+                Files.deleteIfExists(directory.resolve(name));
+                copy(name);
+            }
             String typed = "import ark\n"
                     + Files.readString(sample)
                             .replaceAll("(def \\w+\\((?:self, )?)ctx([,)])", "$1ctx: \"ark.Context\"$2")

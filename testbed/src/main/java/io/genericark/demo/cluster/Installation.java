@@ -1,5 +1,6 @@
 package io.genericark.demo.cluster;
 
+import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.node.AgentMain;
 import io.genericark.process.ClassArchives;
 import io.genericark.process.ClassPath;
@@ -112,6 +113,11 @@ public record Installation(Path home, Path dist) {
                     var copy = smaller.scripts().resolve(scripts().relativize(file));
                     Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
                 }
+            }
+            for (var helper : PythonImports.of(scripts().resolve(entry))) {
+                var copy = smaller.scripts().resolve(scripts().relativize(helper));
+                Files.createDirectories(copy.resolveSibling(""));
+                Files.copy(helper, copy, StandardCopyOption.REPLACE_EXISTING);
             }
         }
         return smaller;

@@ -35,6 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScriptKits {
 
+    /** Whose kits these are. That decides which helpers a hash covers. */
+    enum Origin {
+        OWN,
+        SHIPPED
+    }
+
+    private final Origin origin;
     private final Path directory;
     private final Predicate<Path> isWanted;
     private final Snapshots snapshots;
@@ -77,6 +84,11 @@ public final class ScriptKits {
 
     /** The same for some of the entries. {@link #reload} makes it ask again. */
     public ScriptKits(Path directory, Children children, Python python, Path work, Predicate<Path> isWanted) {
+        this(directory, children, python, work, isWanted, Origin.OWN);
+    }
+
+    ScriptKits(Path directory, Children children, Python python, Path work, Predicate<Path> isWanted, Origin origin) {
+        this.origin = origin;
         this.directory = directory.toAbsolutePath().normalize();
         this.isWanted = isWanted;
         this.snapshots = new Snapshots(this.directory, work);
@@ -177,7 +189,9 @@ public final class ScriptKits {
             return LoadedScript.refused(entry.toString(), copy, LoadedScript.Version.NONE, unnamed.get());
         }
         try {
-            LoadedScript.Version version = loader.version(entry, copy, this::isHelper);
+            LoadedScript.Version version = origin == Origin.SHIPPED
+                    ? loader.shippedVersion(entry, copy)
+                    : loader.version(entry, copy, this::isHelper);
             if (before != null && before.isStill(version)) {
                 return before;
             }

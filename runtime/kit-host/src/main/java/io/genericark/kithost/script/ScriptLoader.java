@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kithost.child.Children;
@@ -71,6 +72,24 @@ final class ScriptLoader {
         }
         String hash = files.size() == 1 ? ContentHash.of(file) : ContentHash.of(copy, files);
         return version(hash, Files.getLastModifiedTime(file) + (isKit ? " executable" : ""));
+    }
+
+    /** The hash of a shipped kit. It covers only the helpers that the kit imports, so that it does not change with other kits. */
+    static String shippedHash(Path entry) throws IOException {
+        if (Files.isDirectory(entry)) {
+            return ContentHash.ofAll(entry);
+        }
+        List<Path> files = new ArrayList<>(PythonImports.of(entry));
+        files.add(entry);
+        return files.size() == 1 ? ContentHash.of(entry) : ContentHash.of(entry.resolveSibling(""), files);
+    }
+
+    /** Returns the version of a shipped kit. */
+    LoadedScript.Version shippedVersion(Path entry, Path copy) throws IOException {
+        Path file = copy.resolve(name(entry));
+        return Files.isDirectory(entry)
+                ? version(entry, copy, _ -> false)
+                : version(shippedHash(file), Files.getLastModifiedTime(file));
     }
 
     private static LoadedScript.Version version(String hash, Object more) {

@@ -2,7 +2,6 @@ package io.genericark.kithost.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.genericark.kitclient.plugins.ContentHash;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.UnloadedKit;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * The script kits that came with the program. Loading a kit starts a script engine, so only the kits that were requested are loaded. Version and
- * summary of the others are read from their text: each shipped kit has them as literals, and imports no helper.
+ * summary of the others are read from their text: each shipped kit has them as literals.
  *
  * <p>Thread-safe. {@link #load} blocks.
  */
@@ -46,7 +45,7 @@ public final class ShippedKits {
      */
     public ShippedKits(Path directory, Children children, Python python, Path work) {
         this.directory = directory.toAbsolutePath().normalize();
-        this.scripts = new ScriptKits(directory, children, python, work, this::isActive);
+        this.scripts = new ScriptKits(directory, children, python, work, this::isActive, ScriptKits.Origin.SHIPPED);
     }
 
     private boolean isActive(Path entry) {
@@ -157,7 +156,7 @@ public final class ShippedKits {
                 literal(text, "version"),
                 literal(text, "summary"),
                 entry.toString(),
-                isDirectory ? ContentHash.ofAll(entry) : ContentHash.of(entry));
+                ScriptLoader.shippedHash(entry));
     }
 
     /** The string in the first line that sets this key, in HOCON, JavaScript or Python; empty if there is none. */

@@ -2,6 +2,7 @@ package io.genericark.authoring.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kithost.SampleKits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +41,12 @@ class SandboxedPythonTest {
     @Test
     void theShippedKitsHaveNone() throws IOException {
         for (var name : List.of("postgresql.py", "mariadb.py", "samba.py", "nfs-server.py")) {
-            var file = SampleKits.DIRECTORY.resolve(name);
-            assertThat(SandboxedPython.findings(file, Files.readAllLines(file))).isEmpty();
+            var files = PythonImports.of(SampleKits.DIRECTORY.resolve(name));
+            files.add(SampleKits.DIRECTORY.resolve(name));
+            for (var file : files) {
+                assertThat(SandboxedPython.findings(file, Files.readAllLines(file)))
+                        .isEmpty();
+            }
         }
     }
 }

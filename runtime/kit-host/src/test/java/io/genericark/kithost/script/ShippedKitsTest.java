@@ -3,12 +3,17 @@ package io.genericark.kithost.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.core.kit.PushRules;
+import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.UnloadedKit;
 import io.genericark.kithost.SampleKits;
 import io.genericark.kithost.child.Children;
 import io.genericark.process.ProcessMarker;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +51,34 @@ class ShippedKitsTest {
         assertThat(refused).isEmpty();
         assertThat(left).isEmpty();
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(read);
+    }
+
+    @Test
+    void aHashCoversWhatTheKitImportsAndNothingElse(@TempDir Path scripts) throws IOException {
+        var plain = Files.writeString(scripts.resolve("plain.py"), "import json\n");
+        var kit = Files.writeString(scripts.resolve("kit.py"), "def restore(ctx):\n    from lib import first\n");
+        Files.writeString(
+                Files.createDirectory(scripts.resolve("lib")).resolve("first.py"), "from lib.second import x\n");
+        Files.writeString(scripts.resolve("lib/second.py"), "x = 1\n");
+        var before = ScriptLoader.shippedHash(kit);
+
+        Files.writeString(scripts.resolve("lib/other.py"), "x = 1\n");
+        assertThat(ScriptLoader.shippedHash(kit)).isEqualTo(before);
+        Files.writeString(scripts.resolve("lib/second.py"), "x = 2\n");
+        assertThat(ScriptLoader.shippedHash(kit)).isNotEqualTo(before);
+        assertThat(ScriptLoader.shippedHash(plain)).isEqualTo(ContentHash.of(plain));
+    }
+
+    @Test
+    void aCopyOfADatabaseKitIsSmallEnoughToBePushed() throws IOException {
+        for (var name : List.of("postgresql.py", "mariadb.py")) {
+            var kit = SampleKits.DIRECTORY.resolve(name);
+            long bytes = Files.size(kit);
+            for (var helper : PythonImports.of(kit)) {
+                bytes += Files.size(helper);
+            }
+            assertThat(bytes).as(name).isLessThanOrEqualTo(PushRules.LARGEST_KIT);
+        }
     }
 
     /** On a busy machine, the first start of a script engine may time out; the load is then retried. */

@@ -200,7 +200,11 @@ final class NodeAdmin implements AdminService {
         }
         var source = found.get().source();
         if (scripts.isShipped(Path.of(source))) {
-            return failed(Failure.REFUSED, scripts.whyShippedIsNotPushed(push.name(), Path.of(source)));
+            try {
+                return failed(Failure.REFUSED, scripts.whyShippedIsNotPushed(push.name(), Path.of(source)));
+            } catch (IOException e) {
+                return failed(Failure.REFUSED, "kit " + push.name() + " cannot be pushed: " + e.getMessage());
+            }
         }
         var refused =
                 ready.refused().stream().filter(r -> r.file().equals(source)).findFirst();

@@ -4,6 +4,7 @@ import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.plugins.PythonImports;
 import io.genericark.kitclient.protocol.ScriptDirectories;
 import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
@@ -102,11 +103,17 @@ public final class ScriptsDirectory {
     }
 
     /** A pushed copy would override the shipped kit on the other nodes only, and outlast their upgrades. */
-    public String whyShippedIsNotPushed(String kit, Path source) {
+    public String whyShippedIsNotPushed(String kit, Path source) throws IOException {
+        var shipped = source.resolveSibling("");
+        var entries = Stream.concat(Stream.of(source), PythonImports.of(source).stream())
+                .map(file ->
+                        shipped.resolve(shipped.relativize(file).getName(0)).toString())
+                .distinct()
+                .toList();
         return "kit " + kit
                 + " comes with ark, so it is not pushed. Next, on a node where it is missing or differs: upgrade ark,"
                 + " or delete the copy in its scripts directory. To push a copy that you can change: mkdir -p " + root
-                + " && cp -r " + source + " " + root + " && ark kit push " + kit;
+                + " && cp -r " + String.join(" ", entries) + " " + root + " && ark kit push " + kit;
     }
 
     /**

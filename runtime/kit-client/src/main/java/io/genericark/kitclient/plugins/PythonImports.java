@@ -1,0 +1,57 @@
+package io.genericark.kitclient.plugins;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the helpers of a shipped Python kit without running it. Knows the forms that those kits use: {@code import a.b} and
+ * {@code from a import b, c}, each on one line. Blocks while files are read.
+ */
+public final class PythonImports {
+    private static final Pattern IMPORT = Pattern.compile("(?m)^ *(?:from ([\\w.]+) )?import ([\\w., ]+)");
+
+    private PythonImports() {}
+
+    /** The files in and below the kit's directory that it imports, directly or not. Empty for a kit in another language. */
+    public static SortedSet<Path> of(Path kit) throws IOException {
+        var found = new TreeSet<Path>();
+        var unread = new ArrayDeque<Path>();
+        if (kit.toString().endsWith(".py")) {
+            unread.add(kit);
+        }
+        while (!unread.isEmpty()) {
+            for (var module : modules(Files.readString(unread.remove(), StandardCharsets.ISO_8859_1))) {
+                var file = kit.resolveSibling(module.replace('.', '/') + ".py");
+                if (Files.isRegularFile(file) && !file.equals(kit) && found.add(file)) {
+                    unread.add(file);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Every name that may be a module. */
+    private static List<String> modules(String source) {
+        var modules = new ArrayList<String>();
+        for (var line = IMPORT.matcher(source); line.find(); ) {
+            var parent = line.group(1);
+            if (parent != null) {
+                modules.add(parent);
+            }
+            for (var imported : String.valueOf(line.group(2)).split(",", -1)) {
+                var name = imported.strip().split(" ", -1)[0];
+                modules.add(parent == null ? name : parent + "." + name);
+            }
+        }
+        modules.removeIf(name -> name.startsWith("."));
+        return modules;
+    }
+}

@@ -1,0 +1,102 @@
+"""What the kits for PostgreSQL and MariaDB share."""
+
+from __future__ import annotations
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from typing import Literal
+    from ark import Context, ExecResult, Finding, HealthWords
+
+# Replaces the file $1 with the input, in one step.
+WRITE = 'new=$(mktemp "$1.XXXXXX"); cat > "$new"; chmod 644 "$new"; sync "$new"; mv -fT "$new" "$1"'
+
+# Ends with 3 if this user can neither write next to $1 nor replace a directory above it.
+OUT_OF_REACH = r'''
+directory=${1%/*}
+[ -w "$directory/" ] && exit 0
+while [ -n "$directory" ]; do
+  if [ -O "$directory" ] || { [ -w "$directory" ] && [ ! -k "$directory" ]; }; then exit 0; fi
+  directory=${directory%/*}
+done
+exit 3
+'''
+
+
+class DataDirectory:
+    """A database's directory DATA, and the kit's own files in DATA.ark.
+
+    The database user owns both, and could redirect root with a link there. So that user does all work in them.
+    """
+
+    def __init__(self, ctx: Context, data: str) -> None:
+        self.ctx = ctx
+        self.data = data.rstrip('/')
+        self.own = self.data + '.ark'
+        self.user: str = ctx.param('user')
+        self.replicated = f'{self.own}/replicated'  # the data is, or was, under the policy replication
+        if not self.data.startswith('/'):
+            raise ctx.KitError('NOT_STARTED', f"data-directory '{data}' is not an absolute path below /")
+
+    def as_user(self, *argv: str, text: str = '') -> ExecResult:
+        return self.ctx.exec(argv, user=self.user, cwd='/', input=text)
+
+    def error_of(self, result: ExecResult) -> str:
+        """The line of a failed program that says why."""
+        return last_line(result.stderr)
+
+    def must(self, what: str, result: ExecResult) -> str:
+        if not result.ok:
+            raise self.ctx.KitError('BROKEN', f'cannot {what}: {self.error_of(result)}')
+        return result.stdout
+
+    def read(self, path: str) -> str:
+        """Empty if there is no such file."""
+        return self.must(f'read {path}', self.as_user('cat', path)) if self.ctx.exists(path) else ''
+
+    def write(self, path: str, text: str = '') -> None:
+        self.must(f'write {path}', self.as_user('sh', '-ec', WRITE, 'sh', path, text=text))
+
+    def delete(self, *paths: str) -> None:
+        present = [path for path in paths if self.ctx.exists(path)]
+        if present:
+            self.must(f'remove {present[0]}', self.as_user('rm', '-rf', '--', *present))
+
+    def in_parent(self, *argv: str, of: str = '') -> ExecResult:
+        """Changes the directory that contains the data, or `of`: as root only where the database user cannot interfere."""
+        if self.as_user('sh', '-c', OUT_OF_REACH, 'sh', of or self.data).exit_code == 3:
+            return self.ctx.exec(argv)
+        return self.as_user(*argv)
+
+    def make_own_directory(self) -> None:
+        if not self.as_user('test', '-d', self.own, '-a', '-w', self.own).ok:
+            self.must(f'create {self.own} for {self.user}', self.in_parent('install', '-d', '-o', self.user, '-m', '755', self.own))
+
+
+class FormerMember(DataDirectory):
+    """A member resource whose server has gone over to a resource with the policy replication. It changes nothing."""
+
+    def restore(self) -> None:
+        self.ctx.log.info('a resource with the policy replication runs this server')
+
+    remove = recover = restore
+
+    def quick_check(self) -> HealthWords:
+        tag = self.ctx.tag
+        return healthy(f'this member is no longer needed. Next: ark remove {tag}; ark resource delete {tag}')
+
+    def standby_check(self) -> list[Finding]:
+        return []
+
+    preflight = standby_check
+
+
+def health(word: Literal['drifted', 'failed', 'unanswered', 'unknown'], reason: str) -> HealthWords:
+    return {'health': word, 'reason': reason}
+
+
+def healthy(warning: str = '') -> HealthWords:
+    return {'health': 'healthy', 'warning': warning}
+
+
+def last_line(text: str) -> str:
+    return text.strip().rpartition('\n')[2].strip()

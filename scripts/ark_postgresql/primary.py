@@ -1,0 +1,260 @@
+"""With the policy replication: the primary is promoted, checked and stopped."""
+
+from __future__ import annotations
+
+import json
+
+from ark_database.common import health, healthy, last_line
+from ark_postgresql.history import HISTORY, TERM, promotions, term_of
+from ark_postgresql.replicated import Disk, Replicated
+from ark_postgresql.server import quoted, row_of
+from ark_postgresql.slots import fingerprint, slot
+from ark_postgresql.streaming import UNUSED_SLOT, Status
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from typing import Any
+    from ark import Finding, HealthWords, PrimaryStatus
+
+# Ends the transactions of a standby whose replay waits for one of them.
+UNBLOCK = """select count(pg_terminate_backend(pid)) from pg_stat_activity
+  where backend_type = 'client backend' and xact_start is not null and pid <> pg_backend_pid() and exists (
+    select from pg_stat_activity where backend_type = 'startup'
+    and (wait_event_type in ('Lock', 'BufferPin') or starts_with(wait_event, 'RecoveryConflict')))"""
+
+# What a replicated primary sees. Its position comes last, so that it is read after the standbys that may acknowledge.
+PRIMARY = f"""select json_build_object('names', current_setting('synchronous_standby_names'),
+  'waits', current_setting('synchronous_commit') in ('on', 'remote_apply'),
+  'standbys', (select coalesce(json_agg(json_build_array(application_name, state, sync_priority, flush_lsn - '0/0')), '[]')
+               from pg_stat_replication),
+  'slots', (select coalesce(json_object_agg(slot_name, pg_current_wal_lsn() - restart_lsn), '{{}}') from pg_replication_slots
+            where {UNUSED_SLOT}),
+  'role', (select shobj_description(oid, 'pg_authid') from pg_roles where rolname = 'ark_replicator'),
+  'identity', (select system_identifier::text from pg_control_system()),
+  'redo', (select redo_lsn - '0/0' from pg_control_checkpoint()),
+  'history', pg_read_file('pg_wal/' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) || '.history', 0, 1 << 24, true),
+  'offset', pg_current_wal_flush_lsn() - '0/0')"""
+
+# The role with which the servers follow, copy and rewind each other. Its commit must not wait for them.
+REPLICATOR = """set synchronous_commit = local; set log_statement = none; set log_min_error_statement = panic;
+set log_min_duration_statement = -1; set password_encryption = 'scram-sha-256';
+begin;
+select 'create role ark_replicator' where not exists (select from pg_roles where rolname = 'ark_replicator') \\gexec
+alter role ark_replicator login replication password '%s';
+grant pg_monitor, pg_checkpoint to ark_replicator;
+grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_file(text),
+  pg_read_file(text, bigint, bigint, boolean), pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean)
+  to ark_replicator;
+comment on role ark_replicator is '%s';
+commit;"""
+
+# Lets that role in through the file $1, unless the file mentions it already.
+ADMIT = r'''grep -q ark_replicator "$1" ||
+  sed -i --follow-symlinks '1i host replication,postgres ark_replicator all scram-sha-256  # added by ark' "$1"'''
+
+# Before a promotion: appends the line $2 to the history file $1, creates the file $3, and removes from the file $4 what ALTER SYSTEM
+# must not decide. PostgreSQL begins the next history file with the text of the present one.
+PREPARE = r'''printf '%s\n' "$2" >> "$1"
+: > "$3"
+names='^[[:space:]]*(synchronous_standby_names|primary_conninfo)\>'
+if grep -Eqsi "$names" "$4"; then sed -Ei "/$names/Id" "$4"; sync "$4"; fi'''
+
+CAUGHT_UP_BYTES = 16 << 20
+
+
+class Primary(Replicated):
+    """The copy of the node that owns the resource."""
+
+    def restore(self) -> None:
+        self.let_go()
+        status = self.running()
+        if status and not status.in_recovery:
+            self.apply_settings()
+            return
+        if self.cluster.create and not self.initialised():
+            self.create()
+        standby = self.stop_receiving(status)
+        if not self.initialised():
+            raise self.ctx.KitError('DENIED', f'{self.data} holds no PostgreSQL data. Is its disk mounted?')
+        disk, floor = self.whole_copy(standby), self.cluster.floor
+        if floor and (disk.identity != floor.identity or term_of(disk.lineage) < floor.epoch or disk.end < floor.offset):
+            raise self.ctx.KitError('DENIED', f'{self.data} has changed since it was chosen, and lacks acknowledged writes')
+        if standby and disk.strays:  # it would record a descent from a timeline that it has not reached
+            self.halt()
+            standby = None
+        self.prepare(disk, standby)
+        if self.promote():
+            if not standby:
+                self.make_slots()
+        elif standby:  # as when the former primary had a higher max_connections
+            self.restore()
+        else:
+            raise self.ctx.KitError('BROKEN', f'PostgreSQL ended in its promotion: {self.log_end()}')
+
+    def create(self) -> None:
+        self.ctx.log.info(f'no node has data: creating a database in {self.data}')
+        new = f'{self.own}/new'
+        self.make_own_directory()
+        self.ctx.gate()
+        self.delete(new)
+        self.must('create a database', self.run('initdb', '-D', new, '--auth-local=peer', '--auth-host=scram-sha-256',
+                                                '--data-checksums', '--encoding=UTF8', '--locale=C.UTF-8'))
+        self.must(f'move {new} to {self.data}', self.in_parent('mv', '-T', new, self.data))
+
+    def prepare(self, disk: Disk, standby: Status | None) -> None:
+        """Afterwards a standby runs with the settings of the primary."""
+        self.take_over()
+        self.ctx.gate()
+        self.must('record the term', self.as_user('sh', '-ec', PREPARE, 'sh', self.history_file(disk.timeline),
+                                                  f'{TERM}{self.cluster.term}', self.claim, f'{self.data}/postgresql.auto.conf'))
+        if self.acknowledgers():
+            self.delete(self.alone)
+        if not standby:
+            # A hot standby refuses lower limits than the last primary had, and may need a primary to open its first session.
+            self.launch('-w', '-t', str(max(1, self.ctx.time_left() // 1000 - 3)), hot_standby='off',
+                        recovery_target_timeline=str(disk.timeline))
+            return
+        self.reconfigure(**standby.fixed)
+        self.ctx.wait_until(lambda: self.make_slots() == self.acknowledgers(), timeout=10000, interval=20,
+                            what=f'synchronous_standby_names to be {quoted(self.acknowledgers())}; see {self.own}/server.log')
+
+    def make_slots(self) -> str:
+        """Keeps the WAL for the other nodes. Returns synchronous_standby_names, which saves a call."""
+        slots = ', '.join(quoted(slot(node)) for node in self.others)
+        answer = self.execute('create the replication slots', f"""
+            select current_setting('synchronous_standby_names'), count(pg_create_physical_replication_slot(name, true))
+            from unnest(array[{slots}]::name[]) as name where name not in (select slot_name from pg_replication_slots)""")
+        return answer.rpartition('|')[0]
+
+    def promote(self) -> bool:
+        """Returns when the server accepts writes, or with false when it has ended."""
+        is_asked, pause = False, 10
+        while self.alive():
+            if self.ctx.time_left() < 3000:
+                raise self.ctx.KitError('INDETERMINATE', f'PostgreSQL is still replaying its WAL. Next: read {self.own}/server.log')
+            if not is_asked:  # refused until a former primary has recovered from its crash
+                self.ctx.gate()
+                is_asked = self.run('pg_ctl', '-D', self.data, '-s', '-W', 'promote').ok
+            self.ctx.sleep(pause)
+            row, error = self.query(f'select ({HISTORY}) where not pg_is_in_recovery()')
+            if any(row):
+                self.ensure_term(*json.loads('|'.join(row)))
+                return True
+            if error and self.readiness() == 0:  # it accepts sessions, though not that of this kit
+                self.status()
+            pause = min(2 * pause, 200)
+            if pause == 200:
+                self.query(UNBLOCK)
+        return False
+
+    def ensure_term(self, timeline: str, history: str) -> None:
+        """With a restore_command, PostgreSQL may have taken the text of the history from the archive."""
+        if term_of(promotions(history)) != self.cluster.term:
+            earlier, _, last = history.rstrip('\n').rpartition('\n')
+            self.write(self.history_file(int(timeline, 16)), f'{earlier}\n{TERM}{self.cluster.term}\n{last}\n')
+
+    def request_checkpoint(self) -> None:
+        """The checkpoint goes on when the statement is cancelled."""
+        answer = self.run('psql', '-Xq', '-v', 'VERBOSITY=verbose', '-d', self.place(), '-c', 'set statement_timeout = 100',
+                          '-c', 'checkpoint', timeout=5000)
+        if not answer.ok and ' 57014: ' not in answer.stderr:
+            self.ctx.log.warn(f'cannot request a checkpoint: {last_line(answer.stderr)}')
+
+    def remove(self) -> None:
+        if not self.ctx.exists(self.signal) or self.ctx.exists(self.claim):
+            self.stop()
+            self.demote()
+
+    def recover(self) -> None:
+        if not self.initialised():
+            raise self.ctx.KitError('BROKEN', f'the data in {self.data} is gone')
+        if self.ctx.exists(self.signal):
+            raise self.ctx.KitError('BROKEN', 'the server here is a standby')
+        self.let_go()
+        self.stop_if_hung()
+        self.start()
+
+    def quick_check(self) -> HealthWords:
+        row, verdict = self.examine(self.status_query())
+        if verdict:
+            return verdict
+        mine = Status(row, self.settings())
+        if mine.in_recovery:
+            return health('failed', 'the server here is a standby')
+        if self.acknowledgers() and not mine.synchronous and not mine.stale and not mine.overridden:
+            return healthy('commits do not wait for a standby, because synchronous_commit is off or local. Next: set it to on')
+        return healthy(mine.override_warning(self))
+
+    def standby_check(self) -> list[Finding]:
+        is_standby = self.ctx.exists(self.signal) or self.ctx.exists(self.rewinding)
+        return self.astray() if self.alive() and self.initialised() and not is_standby else []
+
+    def lead(self) -> PrimaryStatus:
+        status, seen = self.primary_state()
+        if status.stale or not self.ctx.exists(self.replicated):
+            if not seen['names']:
+                self.take_over()
+                self.write(self.alone)
+            self.reconfigure(**status.fixed)
+            self.ctx.wait_until(lambda: not self.status().stale, timeout=5000, interval=20,
+                                what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
+            seen = self.primary_state()[1]
+        self.admit_standbys(seen['role'])
+        self.drop_slots(seen['slots'])
+        told = self.cluster.acknowledgers
+        waits = self.waits_for_standbys(seen) and seen['waits'] and seen['names'] == self.acknowledgers()
+        # Each WAL sender loads the configuration by itself.
+        acknowledging = {name for name, _, priority, _ in seen['standbys'] if priority and name in self.others}
+        return {
+            'position': {'identity': seen['identity'], 'epoch': term_of(promotions(seen['history'] or '')), 'offset': seen['offset']},
+            'unit': 'bytes',
+            'acknowledgers': {'nodes': sorted({*told.nodes, *acknowledging}), 'count': told.count if waits else 0},
+            'standbys': [{'node': name, 'offset': flushed,
+                          'caught_up': state == 'streaming' and seen['offset'] - flushed <= CAUGHT_UP_BYTES}
+                         for name, state, _, flushed in seen['standbys']
+                         if name in self.others and state in ('streaming', 'catchup') and flushed is not None],
+        }
+
+    def primary_state(self) -> tuple[Status, dict[str, Any]]:
+        answer = self.ask(f'{self.status_query()}; {PRIMARY}', self.place())
+        if not answer.ok:
+            raise self.ctx.KitError('TRANSIENT', f'cannot read the state of the primary: {row_of(answer)[1]}')
+        status, _, seen = answer.stdout.partition('\n{"names"')
+        return Status([status], self.settings()), json.loads('{"names"' + seen)
+
+    def waits_for_standbys(self, seen: dict[str, Any]) -> bool:
+        """Commits begin to wait only when the checkpointer has loaded the configuration. A new checkpoint proves that it has."""
+        if not seen['names']:
+            if not self.ctx.exists(self.alone) or self.as_user('test', '-s', self.alone).ok:
+                self.write(self.alone)
+            return False
+        if not self.ctx.exists(self.alone):
+            return True
+        since = self.as_user('cat', self.alone).stdout.strip()
+        if not since.isdigit():
+            self.write(self.alone, str(seen['offset']))
+        elif seen['redo'] >= int(since):
+            self.delete(self.alone)
+            return False  # the position must be read afterwards
+        self.request_checkpoint()
+        return False
+
+    def admit_standbys(self, comment: str | None) -> None:
+        """The comment on the role tells whether its password is current, and whether this server lets it in."""
+        secret = self.cluster.secret
+        wanted = f'made by ark for term {self.cluster.term}, password {fingerprint(secret)}'
+        if comment != wanted:
+            self.ctx.gate()
+            rules, error = self.query('show hba_file')
+            if not rules:
+                raise self.ctx.KitError('TRANSIENT', f'cannot find pg_hba.conf: {error}')
+            self.must(f'add ark_replicator to {rules[0]}', self.as_user('sh', '-ec', ADMIT, 'sh', rules[0]))
+            self.execute('set up the role ark_replicator', f'select pg_reload_conf();\n{REPLICATOR % (secret, wanted)}')
+
+    def drop_slots(self, unused: dict[str, int | None]) -> None:
+        """Of nodes that have left, and of those that keep so much WAL that the disk might fill."""
+        wanted, limit = {slot(node) for node in self.others}, self.ctx.param('max-keep-wal') << 20
+        for name, kept in unused.items():
+            if name not in wanted or (kept or 0) > limit:
+                self.ctx.log.warn(f'dropping the replication slot {name}, which keeps {(kept or 0) >> 20} MB of WAL')
+                self.execute(f'drop the slot {name}', f'select pg_drop_replication_slot({quoted(name)})')

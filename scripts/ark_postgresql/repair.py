@@ -1,0 +1,139 @@
+"""Brings a server into line with the primary, by pg_rewind or by a new copy."""
+
+from __future__ import annotations
+
+from ark_database.common import last_line
+from ark_postgresql.streaming import Position, Streaming
+from ark_postgresql.wal import lsn, lsn_text, segments
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import ExecResult
+
+# Runs pg_waldump, and prints the number of commits and the position of the last record.
+COMMITS = r'''"$@" | awk '{ sub(/.* lsn: /, "") } /^[0-9A-F]+\/[0-9A-F]+, prev / { last = $1 }
+                         /^[^ ]+ prev [^ ]+ desc: COMMIT(_PREPARED)? / { commits++ } END { print commits + 0, last }' '''
+
+
+class Repairable(Streaming):
+    """A server that may have to give up its own history."""
+
+    def control(self) -> dict[str, str]:
+        """What pg_controldata says; nothing if the control file cannot be read."""
+        lines = self.run('pg_controldata', '-D', self.data).stdout.splitlines()
+        return {name: value.strip() for name, _, value in (line.partition(':') for line in lines)}
+
+    def history(self, primary: str) -> dict[int, int]:
+        """Where the primary's history leaves each earlier timeline."""
+        its = self.ask_position(self.members[primary])
+        if not its or its.reached[0] == 1:
+            return {}
+        text, _ = self.query(f"select pg_read_file('pg_wal/{its.reached[0]:08X}.history')", self.members[primary])
+        lines = [line.split() for line in '|'.join(text).splitlines()]
+        return {int(fields[0]): lsn(fields[1]) for fields in lines if len(fields) > 1 and fields[0].isdigit()}
+
+    def fork(self, primary: str) -> tuple[int, int] | None:
+        """The timeline of the data here and where the primary has left it, if it has."""
+        control = self.control()
+        if 'Bytes per WAL segment' not in control:
+            return None
+        timeline = max(int(control["Latest checkpoint's TimeLineID"]), int(control["Min recovery ending loc's timeline"]))
+        position = self.history(primary).get(timeline)
+        return None if position is None else (timeline, position)
+
+    def rejoin(self, primary: str, fork: tuple[int, int] | None = None) -> None:
+        """By pg_rewind, which removes what only this node has written; by a copy when that does not help."""
+        self.ctx.log.warn(f'pg_rewind undoes what this server may have written and {primary} does not have')
+        self.query('checkpoint', self.members[primary])  # pg_rewind reads the timeline of the last checkpoint
+        self.stop()
+        self.configure()
+        self.unlock()
+        self.ctx.gate()
+        fork = fork or self.fork(primary)
+        if fork:
+            self.keep_discarded(primary, *fork)
+        self.write(self.rewinding)  # marks it as the member's while there is no signal file
+        self.delete(self.signal)  # otherwise pg_rewind could not first recover a server that died as a primary
+        source = self.conninfo([self.members[primary]], 'dbname=postgres')
+        rewound = self.run('pg_rewind', '-D', self.data, f'--source-server={source}', f'--config-file={self.config}',
+                           '--progress', remote=True)
+        self.demote()
+        if rewound.ok or 'need to copy' not in rewound.stderr:  # otherwise it has begun to change the data
+            self.delete(self.rewinding)
+        if not rewound.ok:
+            self.rebuild(primary, f'pg_rewind: {last_line(rewound.stderr)}')
+            return
+        try:
+            self.start()
+        except self.ctx.KitError as error:
+            self.rebuild(primary, str(error))
+            return
+        self.reset_conninfo()  # pg_rewind has brought the primary's postgresql.auto.conf
+        if not self.follows(primary):
+            self.rebuild(primary, f'it does not follow {primary}: {self.log_end()}')
+
+    def wal_files(self) -> set[str]:
+        return set(self.must('list the WAL', self.as_user('ls', f'{self.data}/pg_wal/')).split())
+
+    def dump(self, script: str, start: int, names: list[str]) -> ExecResult:
+        """Without file names, pg_waldump takes the size of a segment from any file, and fails if that one is still blank."""
+        wal = f'{self.data}/pg_wal'
+        return self.ctx.exec(['sh', '-c', script, 'sh', self.program('pg_waldump'), '-p', wal, '-s', lsn_text(start), names[0], names[-1]],
+                             user=self.user, cwd='/', env={'LC_ALL': 'C'}, input='\0'.join(f'{wal}/{name}' for name in names))
+
+    def keep_discarded(self, primary: str, timeline: int, start: int) -> None:
+        """Copies the WAL after the fork to DATA.ark/rewound if it has commits, and reports them."""
+        wal, kept, size = f'{self.data}/pg_wal', f'{self.own}/rewound', int(self.control()['Bytes per WAL segment'])
+        names = segments(self.wal_files(), timeline, start, size)
+        if not names:
+            return
+        commits, _, last = self.must(f'read {wal}', self.dump(COMMITS, start, names)).strip().partition(' ')
+        if commits == '0':
+            return
+        end = lsn(last.rstrip(','))
+        names = names[:end // size - start // size + 2]  # the last record may end in the next segment
+        self.must(f'create {kept}', self.as_user('mkdir', '-p', '-m', '700', kept))
+        self.must(f'copy the WAL to {kept}', self.as_user('xargs', '-0', 'cp', '-t', kept, text='\0'.join(f'{wal}/{n}' for n in names)))
+        self.ctx.warn(f'pg_rewind discards commits that {primary} does not have: {commits}, in {(end - start) // 1024 + 1} kB of WAL.'
+                      f' Next, to see them: pg_waldump -p {kept} -s {lsn_text(start)} {names[0]} {names[-1]}')
+
+    def rebuild(self, primary: str, why: str) -> None:
+        """Only a new copy of the primary helps."""
+        raise self.ctx.KitError('BROKEN', f'{why}. Next, to replace the data here with a copy of {primary}:'
+                                          f' ark data rebuild {self.ctx.tag} {self.ctx.node}')
+
+    def copy(self, primary: str, replace: bool = False) -> None:
+        """Copies the whole primary; one copy of the old data is kept as DATA.ark/replaced."""
+        self.ctx.log.warn(f'copying {primary} into {self.data}')
+        new, old = f'{self.own}/new', f'{self.own}/replaced'
+        self.ctx.gate()
+        self.delete(new)
+        self.must(f'copy {primary}', self.run('pg_basebackup', '-D', new, '-X', 'stream', '-c', 'fast', '-d',
+                                              self.conninfo([self.members[primary]]), remote=True))
+        self.write(f'{new}/standby.signal')
+        if self.initialised() or (replace and self.ctx.list_dir(self.data)):
+            self.delete(old)
+            self.must(f'move {self.data} to {old}', self.in_parent('mv', '-T', self.data, old))
+        self.must(f'move {new} to {self.data}', self.in_parent('mv', '-T', new, self.data))
+        self.delete(self.rewinding)
+
+    def follows(self, primary: str) -> bool:
+        """Whether it streams soon after it has replayed its own WAL. Returns at once when it never will."""
+        attempts = 0
+        while attempts < 50:
+            if self.query("select 1 from pg_stat_wal_receiver where status = 'streaming'")[0] == ['1']:
+                return True
+            mine = self.ask_position()
+            if self.is_astray(primary, mine):
+                return False
+            attempts += 0 if mine and mine.replaying else 1
+            self.ctx.sleep(200)
+        return False
+
+    def is_astray(self, primary: str, mine: Position | None) -> bool:
+        """Whether it has replayed something that is not in the history of the primary."""
+        its = self.ask_position(self.members[primary])
+        if not mine or not its or mine.reached[0] == its.reached[0]:
+            return False
+        history = self.history(primary)
+        return bool(history) and mine.replayed > history.get(mine.reached[0], -1)

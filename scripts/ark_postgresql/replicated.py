@@ -1,0 +1,180 @@
+"""With the policy replication: what every node does, and the position of its copy.
+
+One resource stands for all servers. The cluster chooses the primary from the positions of the copies, and says which standbys a
+commit waits for. The servers reach each other as the role ark_replicator.
+"""
+
+from __future__ import annotations
+
+from ark_database.common import last_line
+from ark_postgresql.history import promotions, term_of
+from ark_postgresql.repair import Repairable
+from ark_postgresql.server import HUNG_SECONDS
+from ark_postgresql.slots import slot
+from ark_postgresql.streaming import Status
+from ark_postgresql.wal import lsn, lsn_text, record_end, segment, segments
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from typing import Literal
+    from ark import Context, CopyPosition, Replication
+    from ark_postgresql.history import History, Promotion
+
+# Flushes the files that the input names, and runs pg_waldump. Prints its exit code, and the length, position and type of the last record.
+LAST_RECORD = r'''xargs -0 sync -- || exit
+{ "$@"; echo "exit $?"; } | awk '/^rmgr: / { last = $0 } /^exit / { code = $2 } END {
+  if (sub(/^[^(]*\(rec.tot\): *[0-9]+\/ */, "", last)) { gsub(/,/, "", last); split(last, f) }
+  print code, f[1], f[5], f[9] }' '''
+
+
+class Disk:
+    """What the files of a copy show."""
+
+    def __init__(self, identity: str, history: History, end: int, needed: int, strays: list[str]) -> None:
+        self.identity = identity
+        self.timeline, self.lineage = history
+        self.end = end  # of its WAL
+        self.needed = needed  # the data is consistent only when this much is replayed
+        self.strays = strays  # history files of later timelines, of which it has no WAL
+
+    def position(self) -> CopyPosition:
+        return {'identity': self.identity, 'epoch': term_of(self.lineage), 'offset': self.end}
+
+
+class Replicated(Repairable):
+    """One resource for all servers. A copy's position is the term of its timeline and the end of the WAL on its disk.
+
+    Two primaries may give their timelines the same number, so each writes its term into the timeline's history file.
+    """
+
+    def __init__(self, ctx: Context, cluster: Replication) -> None:
+        super().__init__(ctx)
+        self.cluster = cluster
+        self.peer_user = 'ark_replicator'
+        self.source: str | None = None  # the node to receive from
+        self.alone = f'{self.own}/alone'  # commits may not wait for standbys yet, whatever the configuration says
+
+    def peer_password(self) -> str:
+        return self.cluster.secret
+
+    def sets_listen_addresses(self) -> bool:
+        return True
+
+    def acknowledgers(self) -> str:
+        """A standby waits for a name that no node can have, so that it acknowledges nothing if it is promoted by hand."""
+        told = self.cluster.acknowledgers
+        nodes, count = (told.nodes, told.count) if self.ctx.owner == self.ctx.node else ([], 1)
+        names = ', '.join(f'"{node}"' for node in nodes or ['no standby'])
+        return f'ANY {count} ({names})' if count else ''
+
+    def settings(self) -> dict[str, str]:
+        return {**super().settings(), 'synchronous_standby_names': self.acknowledgers(), 'primary_slot_name': slot(self.ctx.node),
+                'primary_conninfo': self.following([self.members[self.source]]) if self.source else ''}
+
+    def take_over(self) -> None:
+        """From now on a member resource leaves this server alone."""
+        if not self.ctx.exists(self.replicated):
+            self.make_own_directory()
+            self.write(self.replicated)
+
+    def configure(self, **more: str) -> None:
+        self.take_over()
+        if not self.acknowledgers():
+            self.write(self.alone)
+        super().configure(**more)
+
+    def write_password(self) -> None:
+        if self.source:
+            super().write_password()
+
+    def execute(self, what: str, sql: str) -> str:
+        self.ctx.gate()
+        return self.must(what, self.run('psql', '-XAtq', '-v', 'ON_ERROR_STOP=1', '-d', self.place(), text=sql, timeout=10000))
+
+    def running(self) -> Status | None:
+        """The status of the server, if it answers."""
+        row = self.query(self.status_query())[0] if self.initialised() and self.alive() else []
+        return Status(row, self.settings()) if row else None
+
+    def position(self) -> CopyPosition | Literal['empty']:
+        self.let_go()
+        standby = self.stop_receiving(self.running())
+        return self.whole_copy(standby).position() if self.initialised() else 'empty'
+
+    def stop_receiving(self, status: Status | None) -> Status | None:
+        """The status of a standby that keeps running; None if the server had to be stopped."""
+        for attempt in range(20):
+            if not status or not status.in_recovery or not status.reads_kit_file:
+                break
+            if not status.values['primary_conninfo'] and not status.receiver_pid:
+                return status
+            if attempt == 0:
+                self.reconfigure(**status.fixed)
+            elif status.receiver_pid and not status.values['primary_conninfo']:  # a replay that waits does not end the receiver
+                self.as_user('sh', '-c', 'kill "$1"', 'sh', str(status.receiver_pid))
+            self.ctx.sleep(10 * attempt)
+            status = self.running()
+        self.halt()
+        return None
+
+    def halt(self) -> None:
+        """Afterwards none of its processes is left, and it starts as a standby."""
+        self.ctx.gate()
+        if self.alive():
+            self.shut_down(HUNG_SECONDS)
+        if not self.ctx.exists(self.signal) or self.ctx.exists(self.claim):
+            self.demote()
+        self.end()
+
+    def whole_copy(self, standby: Status | None) -> Disk:
+        """Fails for a copy that cannot be promoted."""
+        if self.ctx.exists(self.rewinding):
+            raise self.ctx.KitError('BROKEN', 'pg_rewind was interrupted; the copy is replaced when there is a primary')
+        disk = self.on_disk(standby)
+        if disk.end < disk.needed:
+            raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} ends at {lsn_text(disk.end)}, before the data is consistent')
+        return disk
+
+    def on_disk(self, standby: Status | None) -> Disk:
+        """Reads the WAL itself: replay may be far behind it, and a stopped server need not start."""
+        control = self.control()
+        if 'Bytes per WAL segment' not in control:
+            raise self.ctx.KitError('BROKEN', f'pg_controldata cannot read {self.data}')
+        size, oldest = int(control['Bytes per WAL segment']), int(control["Latest checkpoint's TimeLineID"])
+        start = standby.replayed if standby else lsn(control['Latest checkpoint location'])
+        files = self.wal_files()
+        later = {int(name[:8], 16) for name in files if name[8:] == '.history' and int(name[:8], 16) > oldest}
+        for timeline in [*sorted(later, reverse=True), oldest]:
+            if timeline != oldest and not any(len(name) == 24 and name.startswith(f'{timeline:08X}') for name in files):
+                continue
+            lineage = self.lineage(timeline)
+            fork = lineage[-1][2] if lineage else 0
+            names = segments(files, timeline, max(start, fork), size)
+            if not names and start > fork and start % size:
+                raise self.ctx.KitError('BROKEN', f'{self.data}/pg_wal/{segment(timeline, start, size)} is missing')
+            end = self.end_of_wal(max(start, fork), names, size, int(control['WAL block size']))
+            if end > fork:
+                break
+        if end == start and not standby:
+            raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} lacks its last checkpoint, at {lsn_text(start)}')
+        return Disk(control['Database system identifier'], (timeline, lineage), end, lsn(control['Minimum recovery ending location']),
+                    [self.history_file(each) for each in later if each > timeline])
+
+    def history_file(self, timeline: int) -> str:
+        return f'{self.data}/pg_wal/{timeline:08X}.history'
+
+    def lineage(self, timeline: int) -> list[Promotion]:
+        return promotions(self.must('read the history', self.as_user('cat', self.history_file(timeline)))) if timeline > 1 else []
+
+    def end_of_wal(self, start: int, names: list[str], size: int, page: int) -> int:
+        if not names:
+            return start
+        dump = self.dump(LAST_RECORD, start, names)
+        code, *last = dump.stdout.split() or ['']
+        endings = ['error in WAL record at', 'could not find a valid record']
+        if start % size == 0:  # that file may still be blank
+            endings.append('WAL segment size')
+        if not dump.ok or not (code == '0' or (code == '1' and any(ending in dump.stderr for ending in endings))):
+            raise self.ctx.KitError('BROKEN', f'cannot read {self.data}/pg_wal: {last_line(dump.stderr) or f"exit code {code}"}')
+        end = record_end(lsn(last[1]), int(last[0]), size, page) if last else start
+        return end + -end % size if last[2:] == ['SWITCH'] else end

@@ -1,0 +1,337 @@
+"""Starts, stops and queries the PostgreSQL of one data directory.
+
+PostgreSQL is started with an empty environment: it outlives the action that has started it, and may change its role.
+When its node loses its lease, the release step (END) stops it.
+"""
+
+from __future__ import annotations
+
+import time
+
+from ark_database.common import DataDirectory, health, last_line
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import Context, ExecResult, Finding, HealthWords
+    Address = tuple[str, int]
+
+# Sends SIGKILL to every process of the data directory $1, and prints their pids. It needs no file of that directory,
+# which may have been deleted. Starts no program per process: this has 100 ms.
+END = r'''
+data=$1 commands= directories=
+end() { for pid; do kill -KILL "$pid" 2>/dev/null && echo "$pid"; done; }
+for process in /proc/[0-9]*; do
+  read -r name 2>/dev/null < "$process/comm" && [ "$name" = postgres ] || continue
+  commands="$commands $process/cmdline" directories="$directories $process/cwd"
+done
+if [ -n "$commands" ]; then
+  for file in $(grep -lszxF -e "config_file=$data.ark/postgresql.conf" $commands); do
+    process=${file%/*} children=
+    pid=${process#/proc/}
+    kill -STOP "$pid" 2>/dev/null  # the postmaster first, so that no child is missed
+    read -r children 2>/dev/null < "$process/task/$pid/children"
+    end "$pid" $children
+  done
+  # Orphans, and a server that this kit did not start.
+  real=$(realpath -m -- "$data")
+  find $directories -maxdepth 0 -printf '%h %l\n' 2>/dev/null | while read -r process directory; do
+    if [ "$process/cwd" -ef "$data" ] || [ "$directory" = "$real (deleted)" ]; then end "${process#/proc/}"; fi
+  done
+fi
+'''
+
+# Prints the title of each child of the process $1.
+CHILDREN = r'''children=$(cat "/proc/$1/task/$1/children") || exit
+for pid in $children; do tr '\0' ' ' < "/proc/$pid/cmdline"; echo; done'''
+
+STARTING = 'ark starts PostgreSQL'  # in server.log, before each start
+
+# Prints the end of each log file, as far as it is about the last start. PostgreSQL's first line names its compiler in every language.
+LOG_END = f'''for file; do tail -n 20 -- "$file" | tac | sed -E '/^{STARTING}$|PostgreSQL .*, compiled by /Q' | tac; done'''
+
+HUNG_SECONDS = 5  # for the shutdown of a server that does not answer
+
+SHUTDOWN_CHECK_SECONDS = 2  # between the checks of a shutdown that takes long
+
+
+class Server(DataDirectory):
+    """PostgreSQL of this node's data directory."""
+
+    def __init__(self, ctx: Context) -> None:
+        super().__init__(ctx, ctx.param('data-directory'))
+        self.sockets: str = ctx.param('socket-directory')
+        self.config = f'{self.own}/postgresql.conf'
+        self.port: int = ctx.param('port')
+        self.peer_user = self.user
+        self.programs: str = ctx.param('bin-directory')
+
+    def program(self, name: str) -> str:
+        return f'{self.programs or self.find_programs()}/{name}'
+
+    def version(self) -> str:
+        """The major version of the data; empty if there is none."""
+        text = self.as_user('cat', f'{self.data}/PG_VERSION').stdout.strip() if self.initialised() else ''
+        return text if text.isdigit() else ''
+
+    def find_programs(self) -> str:
+        """As Debian and Ubuntu, PostgreSQL's own RPMs, Red Hat and Amazon Linux, and a build from source install them."""
+        for process in self.ctx.processes(pid_file=f'{self.data}/postmaster.pid'):
+            program, *arguments = process.command.split() or ['']
+            if self.data in arguments and program.startswith('/usr/') and program.endswith('/bin/postgres'):
+                self.programs = program.removesuffix('/postgres')
+                return self.programs
+        version = self.version()
+        installed = [*(self.ctx.list_dir('/usr/lib/postgresql') or []),
+                     *(name[6:] for name in self.ctx.list_dir('/usr') or [] if name.startswith('pgsql-'))]
+        versions = [version] if version else sorted(filter(str.isdigit, installed), key=int, reverse=True)
+        places = [place for each in versions for place in (f'/usr/lib/postgresql/{each}/bin', f'/usr/pgsql-{each}/bin')]
+        for place in [*places, '/usr/bin', '/usr/local/pgsql/bin']:
+            if self.ctx.exists(f'{place}/pg_ctl'):
+                self.programs = place if version else ''  # data that is yet to come may need another version
+                return place
+        raise self.ctx.KitError('BROKEN', f"{f'PostgreSQL {version}'.strip()} is not installed in a usual place. Next: install"
+                                          f' its server package, or: ark resource set {self.ctx.tag} bin-directory=DIRECTORY')
+
+    def peer_password(self) -> str:
+        """For the other servers, if it is not that of `password-secret`."""
+        return ''
+
+    def run(self, program: str, *arguments: str, timeout: int | None = None, detached: bool = False, remote: bool = False,
+            text: str = '') -> ExecResult:
+        argv = [self.program(program), *arguments]
+        if detached:
+            argv = ['env', '-i', 'PATH=/usr/local/bin:/usr/bin:/bin', 'LC_MESSAGES=C', *argv]
+        secret = self.ctx.param('password-secret')
+        environment = {'LC_ALL': 'C', 'PGOPTIONS': '-c statement_timeout=4s -c lc_messages=C'}
+        if remote and self.peer_password():  # only a superuser may set lc_messages
+            secret = ''
+            environment.update(PGPASSWORD=self.peer_password(), PGOPTIONS='-c statement_timeout=4s')
+        return self.ctx.exec(argv, timeout=timeout or self.ctx.time_left(), user=self.user, cwd='/', env=environment, input=text,
+                             secret_env={'PGPASSWORD': secret} if secret and not detached else {},
+                             shared=detached)  # member and primary resource use one server
+
+    def place(self, at: Address | None = None, *more: str) -> str:
+        host, port = at or (self.sockets, self.port)
+        return ' '.join([f'host={host} port={port} dbname=postgres user={self.peer_user if at else self.user} connect_timeout=2',
+                         *more])
+
+    def ask(self, sql: str, place: str, remote: bool = False) -> ExecResult:
+        """By psql, which adds the SQLSTATE to errors of a statement, though not to those of a connection."""
+        return self.run('psql', '-XAtq', '-F', '|', '-v', 'VERBOSITY=verbose', '-d', place, '-c', sql, timeout=5000, remote=remote)
+
+    def query(self, sql: str, at: Address | None = None) -> tuple[list[str], str]:
+        """One row and no error, or an empty row and the error; a row is a list of texts."""
+        return row_of(self.ask(sql, self.place(at), remote=bool(at)))
+
+    def initialised(self) -> bool:
+        return self.ctx.exists(f'{self.data}/PG_VERSION')
+
+    def postmasters(self, user: str | None = None) -> list[int]:
+        """The pid file may be gone, or from an earlier start or another node."""
+        return ([process.pid for process in self.ctx.processes(pid_file=f'{self.data}/postmaster.pid', user=user)
+                 if self.data in process.command.split()]
+                or [process.pid for process in self.ctx.processes(name='postgres', user=user)
+                    if f'config_file={self.config}' in process.command.split()])
+
+    def alive(self) -> bool:
+        return bool(self.postmasters())
+
+    def reload(self) -> None:
+        if not [pid for pid in self.postmasters(self.user) if self.ctx.kill(pid, 'HUP')]:
+            raise self.ctx.KitError('BROKEN', f'cannot reload the configuration: PostgreSQL does not run as {self.user}')
+
+    def log_files(self) -> list[str]:
+        """server.log, and then the file of the logging collector, if that runs."""
+        path = self.as_user('cat', f'{self.data}/current_logfiles').stdout.partition('\n')[0].partition(' ')[2]
+        return [f'{self.own}/server.log', *([path if path.startswith('/') else f'{self.data}/{path}'] if path else [])]
+
+    def log_end(self) -> str:
+        """The last error since its last start, with its detail, or else the last line."""
+        lines = self.as_user('sh', '-c', LOG_END, 'sh', *self.log_files()).stdout.splitlines()
+        for line, after in reversed(list(zip(lines, [*lines[1:], '']))):
+            is_refused_client = 'FATAL:  the database system is ' in line
+            if not is_refused_client and any(word in line for word in ('ERROR:', 'FATAL:', 'PANIC:')):
+                detail = after.partition('DETAIL:')[2].strip()
+                return (f'{line.strip()}: {detail}' if detail else line.strip())[:300].rstrip('.')
+        return last_line('\n'.join(lines))[:300].rstrip('.')
+
+    def let_go(self) -> None:
+        self.ctx.let_go(['/bin/sh', '-c', END, 'ark-end', self.data])
+
+    def end(self) -> None:
+        """Kills all remaining processes, and waits until they are gone."""
+        while self.must('end PostgreSQL', self.ctx.exec(['/bin/sh', '-c', END, 'ark-end', self.data])):
+            self.ctx.sleep(20)
+
+    def settings(self) -> dict[str, str]:
+        """Written as pg_settings shows them, so that they can be compared."""
+        return {'port': str(self.port), 'unix_socket_directories': self.sockets}
+
+    def users_config(self) -> str:
+        return self.ctx.param('config-file') or f'{self.data}/postgresql.conf'
+
+    def defaults(self) -> str:
+        """Lines that the user's own file overrides."""
+        return f"listen_addresses = {quoted(self.ctx.param('listen'))}\n" if self.sets_listen_addresses() else ''
+
+    def sets_listen_addresses(self) -> bool:
+        """Once it was replicated: its clients rely on them, also when replication has ended."""
+        return self.as_user('grep', '-qs', '^listen_addresses = ', self.config).ok
+
+    def configure(self, **more: str) -> None:
+        if not self.ctx.exists(self.config):
+            self.make_own_directory()
+        lines = [f'{name} = {quoted(value)}\n' for name, value in {**self.settings(), **more}.items()]
+        self.write(self.config, '# Written by ark. Your own settings belong in the file that is included here.\n'
+                                f'{self.defaults()}include {quoted(self.users_config())}\n' + ''.join(lines))
+
+    def launch(self, *options: str, **settings: str) -> None:
+        """Starts it, in the role that its data directory shows, unless it runs already."""
+        self.ctx.gate()
+        if self.alive():
+            return
+        self.make_own_directory()
+        self.configure(**settings)
+        if not self.ctx.exists(self.sockets):  # below /run, it may be made only by a unit that is disabled
+            self.must(f'create {self.sockets}', self.in_parent('install', '-d', '-o', self.user, self.sockets, of=self.sockets))
+        self.unlock()
+        self.as_user('sh', '-c', 'umask 077; rm -f "$1/current_logfiles"; echo "$2" >> "$1.ark/server.log"', 'sh', self.data, STARTING)
+        self.ctx.gate()
+        started = self.run('pg_ctl', '-D', self.data, '-l', f'{self.own}/server.log', '-o', f'-c config_file={self.config}',
+                           '-s', *options, 'start', detached=True)
+        if not started.ok and not self.alive():
+            raise self.ctx.KitError('BROKEN', f'PostgreSQL did not start: {self.log_end() or last_line(started.stderr)}.'
+                                              f' Next: read {self.log_files()[-1]}')
+
+    def start(self) -> None:
+        """Returns when it answers."""
+        self.launch('-w', '-t', str(max(1, self.ctx.time_left() // 1000 - 3)))
+        self.ctx.wait_until(lambda: not self.alive() or bool(self.query('select 1')[0]), interval=100,
+                            timeout=max(1000, self.ctx.time_left() - 2000),
+                            what=f'answers from PostgreSQL on port {self.port}; see {self.own}/server.log')
+        if not self.alive():
+            raise self.ctx.KitError('BROKEN', f'PostgreSQL ended: {self.log_end()}. Next: read {self.log_files()[-1]}')
+
+    def unlock(self) -> None:
+        """Removes the files of a postmaster that is dead or runs on another node: PostgreSQL only compares a pid."""
+        lock = f'{self.sockets}/.s.PGSQL.{self.port}.lock'
+        self.delete(f'{self.data}/postmaster.pid', *([] if self.ctx.processes(pid_file=lock) else [lock]))
+
+    def readiness(self) -> int:
+        """0: it accepts connections, 1: it is starting or stopping, 2: it does not respond."""
+        return self.run('pg_isready', '-q', '-t', '2', '-d', self.place()).exit_code
+
+    def hung(self) -> bool:
+        row, error = self.query('select 1')
+        return not row and ('timeout expired' in error or self.readiness() == 2)
+
+    def stop(self) -> None:
+        """Cleanly, so that standbys get everything; by force when that does not end in time."""
+        if self.alive():
+            seconds = max(1, self.ctx.time_left() // 1000 - 15)
+            self.shut_down(min(seconds, HUNG_SECONDS) if self.hung() else seconds)
+        self.end()
+
+    def stop_if_hung(self) -> None:
+        """Afterwards it responds, or none of its processes is left."""
+        if self.alive():
+            if not self.hung():
+                return
+            self.ctx.gate()
+            self.shut_down(HUNG_SECONDS)
+        self.end()
+
+    def shut_down(self, seconds: int) -> None:
+        """PostgreSQL waits for its archiver without a limit. That gets the time between two checks, once all else is done."""
+        deadline, was_done = time.monotonic() + seconds, False
+        while True:
+            stopped = self.request_stop('fast', min(seconds, SHUTDOWN_CHECK_SECONDS))
+            if stopped.ok or not self.alive():
+                return
+            if time.monotonic() >= deadline or not (stopped.timed_out or 'does not shut down' in stopped.stderr):
+                self.ctx.warn(f'PostgreSQL did not shut down and was killed: {last_line(stopped.stderr)}')
+                return
+            remains = self.remains_of_shutdown()
+            if was_done and remains is not None:
+                if 'archiver' in remains:
+                    self.ctx.warn('PostgreSQL had shut down except for its archiver, which was ended. The WAL that is not archived'
+                                  f' is in {self.data}/pg_wal. Next: check why archive_command is slow or hangs')
+                self.request_stop('immediate', HUNG_SECONDS + 2)  # this ends archive_command too, by force after 5 s
+                return
+            was_done = remains is not None
+
+    def request_stop(self, mode: str, seconds: int) -> ExecResult:
+        return self.run('pg_ctl', '-D', self.data, '-m', mode, '-s', '-w', '-t', str(seconds), 'stop', timeout=(seconds + 2) * 1000)
+
+    def remains_of_shutdown(self) -> list[str] | None:
+        """The words in the titles of its processes; None until the last checkpoint is written and the WAL senders have ended."""
+        control = self.run('pg_controldata', '-D', self.data, timeout=3000).stdout.splitlines()
+        if not any(line.startswith('Database cluster state:') and 'shut down' in line for line in control):
+            return None
+        titles = [self.as_user('sh', '-c', CHILDREN, 'sh', str(pid)) for pid in self.postmasters()]
+        words = [word for each in titles for word in each.stdout.split()]
+        return words if all(each.ok for each in titles) and 'walsender' not in words else None
+
+    def astray(self) -> list[Finding]:
+        """What should not run on this node, for standby_check."""
+        stop = f"sudo -u {self.user} {self.program('pg_ctl')} -D {self.data} -m fast stop"
+        return [{'severity': 'error', 'what': f'PostgreSQL runs in {self.data}', 'next': stop}]
+
+    def preflight(self) -> list[Finding]:
+        try:
+            self.as_user('true')
+            found = self.run('postgres', '--version')
+        except self.ctx.KitError as error:
+            return [{'severity': 'error', 'what': 'PostgreSQL cannot run here', 'why': str(error)}]
+        change = f'install the server package, or: ark resource set {self.ctx.tag} bin-directory=DIRECTORY'
+        if not found.ok:
+            return [{'severity': 'error', 'what': f"{self.program('postgres')} does not run", 'why': last_line(found.stderr),
+                     'next': change}]
+        major, needed = leading_digits(found.stdout.split()[2]), self.version()
+        if needed and major != needed:
+            return [{'severity': 'error', 'what': f'the data needs PostgreSQL {needed}', 'next': change,
+                     'why': f"{self.program('postgres')} is version {major}"}]
+        if needed:
+            read = self.run('postgres', '-C', 'wal_level', '-D', self.data, '-c', f'config_file={self.users_config()}')
+            if not read.ok:
+                return [{'severity': 'error', 'what': 'PostgreSQL refuses its configuration', 'why': last_line(read.stderr),
+                         'next': f'correct {self.users_config()}'}]
+        return [{'severity': 'ok', 'what': f"PostgreSQL {major} runs as {self.user}{', and reads its configuration' * bool(needed)}"}]
+
+    def examine(self, sql: str) -> tuple[list[str], HealthWords | None]:
+        """The answer to a query, or the verdict on a server that gives none."""
+        if not self.alive():
+            return [], health('failed', f'PostgreSQL does not run: {self.log_end()}')
+        if not self.initialised():
+            return [], health('failed', f'PostgreSQL runs, but its data in {self.data} is gone')
+        answer = self.ask(sql, self.place())
+        row, error = row_of(answer)
+        return row, None if row else self.verdict(answer, error)
+
+    def verdict(self, answer: ExecResult, error: str) -> HealthWords:
+        """What a failed query says about a server that runs. Goes by codes, because servers write in many languages."""
+        if 'timeout expired' in error:  # psql's own words, which are English here
+            return health('unanswered', error)
+        if answer.exit_code != 2:  # it was connected; 57014: the statement took too long
+            return health('unknown' if ' 57014: ' in error else 'failed', error)
+        ready = self.readiness()
+        if ready == 1:
+            return health('unknown', 'PostgreSQL is starting or stopping, and accepts no connections')
+        # Replication connections have slots of their own, so one succeeds where all sessions are taken.
+        if ready == 0 and self.ask('IDENTIFY_SYSTEM', self.place(None, 'replication=database')).ok:
+            return health('unknown', 'PostgreSQL runs, but has no session left for this check (max_connections)')
+        return health('failed', error)
+
+
+def row_of(answer: ExecResult) -> tuple[list[str], str]:
+    if answer.ok:
+        return answer.stdout.rstrip('\n').split('|'), ''
+    return [], 'timeout expired' if answer.timed_out else answer.stderr.partition('\n')[0]
+
+
+def leading_digits(text: str) -> str:
+    return text[:len(text) - len(text.lstrip('0123456789'))]
+
+
+def quoted(value: str) -> str:
+    return "'" + value.replace("'", "''") + "'"

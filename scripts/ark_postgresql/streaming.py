@@ -1,0 +1,213 @@
+"""The settings and the state of a server with streaming replication.
+
+Such a server is always started as a standby, except in the local recovery of a primary that has died. It has no tablespaces.
+"""
+
+from __future__ import annotations
+
+import json
+
+from ark_postgresql.server import END, Server, quoted
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import Context
+    from ark_postgresql.server import Address
+
+# After END: makes a standby of the data, as the user $2.
+DEMOTE = END + r'''
+as=
+if [ "$(id -u)" = 0 ]; then as="setpriv --reuid $2 --regid $(id -g "$2") --init-groups"; fi
+exec $as sh -ec 'if [ -e "$1/PG_VERSION" ] && [ ! -e "$1/standby.signal" ]; then : > "$1/standby.signal"; fi
+                 rm -f "$1.ark/primary" "$1.ark/promoting"' sh "$data"
+'''
+
+# Writes the password file $1, unless it is up to date: a standby may read it at any time.
+PASSFILE = r'''line="*:*:*:*:$PGPASSWORD"
+{ IFS= read -r old < "$1"; } 2>/dev/null && [ "$old" = "$line" ] && exit
+umask 077; printf '%s\n' "$line" > "$1"'''
+
+# A standby has no receive position until it has replayed all WAL on its disk and asks for more.
+POSITION = '''select pg_is_in_recovery(),
+  coalesce((select max(('x' || substr(name, 1, 8))::bit(32)::int) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'), 0),
+  (case when pg_is_in_recovery() then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
+        else pg_current_wal_flush_lsn() end - '0/0')::bigint,
+  (coalesce(pg_last_wal_replay_lsn(), '0/0') - '0/0')::bigint,
+  pg_is_in_recovery() and pg_last_wal_receive_lsn() is null and length(current_setting('primary_conninfo')) > 0'''
+
+SYNCHRONOUS = """select current_setting('synchronous_standby_names') <> ''
+  and current_setting('synchronous_commit') not in ('off', 'local')"""
+
+UNUSED_SLOT = "starts_with(slot_name, 'ark_') and slot_type = 'physical' and not active"
+
+STATUS = f"""select json_build_object('in_recovery', pg_is_in_recovery(), 'synchronous', ({SYNCHRONOUS}),
+  'receiver', (select json_build_array(sender_host, sender_port, greatest(latest_end_lsn - flushed_lsn, 0)::bigint)
+               from pg_stat_wal_receiver where status = 'streaming'),
+  'standbys', (select json_object_agg(application_name, lag) from (
+                 select application_name, min(pg_current_wal_flush_lsn() - flush_lsn)::bigint as lag from pg_stat_replication
+                 where state = 'streaming' and flush_lsn is not null and not pg_is_in_recovery() group by 1) as standbys),
+  'replayed', coalesce(pg_last_wal_replay_lsn(), '0/0') - '0/0', 'replaying', pg_last_wal_receive_lsn() is null,
+  'receiver_pid', (select max(pid) from pg_stat_activity where backend_type = 'walreceiver'),
+  'config_file', current_setting('config_file'),
+  'has_slots', exists (select from pg_replication_slots where {UNUSED_SLOT}),
+  'fixed', (select json_object_agg(name, current_setting(name))
+            from unnest(array['wal_level', 'hot_standby', 'recovery_target_timeline']) as name),
+  'settings', (select json_object_agg(name, json_build_array(setting, coalesce(sourcefile, ''), context))
+               from pg_settings where name in (%s)))"""
+
+
+class Position:
+    """The position of a server: a later timeline wins, then the later end of the WAL on its disk."""
+
+    def __init__(self, row: list[str]) -> None:
+        self.in_recovery = row[0] == 't'
+        self.reached = (int(row[1]), int(row[2]))
+        self.replayed = int(row[3])
+        self.replaying = row[4] == 't'  # then its disk may have more than `reached`
+
+    def __str__(self) -> str:
+        return f'timeline {self.reached[0]}, {self.reached[1]:X}'
+
+
+class Status:
+    """What a server says about replication, and how its settings differ from those of the kit."""
+
+    def __init__(self, row: list[str], wanted: dict[str, str]) -> None:
+        fields = json.loads('|'.join(row))
+        receiver = fields['receiver']
+        self.in_recovery: bool = fields['in_recovery']
+        self.synchronous: bool = fields['synchronous']
+        self.source: Address | None = (receiver[0], receiver[1]) if receiver else None
+        self.lag: int = receiver[2] if receiver else 0
+        self.standbys: dict[str, int] = fields['standbys'] or {}  # the lag of each, in bytes
+        self.replayed: int = fields['replayed']
+        self.replaying: bool = fields['replaying']  # it has not asked for WAL since its start
+        self.receiver_pid: int | None = fields['receiver_pid']
+        self.has_slots: bool = fields['has_slots']  # of this kit, and unused
+        self.reads_kit_file: bool = fields['config_file'].endswith('.ark/postgresql.conf')  # not if it was started by hand
+        self.fixed: dict[str, str] = fields['fixed']  # settings that a reload must repeat, because only a start changes them
+        self.values: dict[str, str] = {name: value for name, (value, _, _) in fields['settings'].items()}
+        self.stale: list[str] = []  # a reload repairs these
+        self.overridden: dict[str, str] = {}  # the file that sets each
+        for name, (value, file, context) in sorted(fields['settings'].items()):
+            if value != wanted[name] and not file.endswith('.ark/postgresql.conf'):
+                self.overridden[name] = file
+            elif value != wanted[name] and context != 'postmaster':
+                self.stale.append(name)
+
+    def override_warning(self, server: Server) -> str:
+        if not self.reads_kit_file:
+            tag = server.ctx.tag
+            return (f"PostgreSQL was started without the kit's file {server.config}, so it lacks the settings for replication."
+                    f' Next, to restart it: ark remove {tag}; ark restore {tag}, and restore what depends on it')
+        altered = [name for name, file in self.overridden.items() if file.endswith('/postgresql.auto.conf')]
+        if altered:
+            resets = ''.join(f'ALTER SYSTEM RESET {name}; ' for name in altered)
+            return f'postgresql.auto.conf overrides {", ".join(altered)}. Next, in psql here: {resets}SELECT pg_reload_conf();'
+        if self.overridden:
+            return (f'{", ".join(self.overridden)} is not as the kit sets it. Next, in psql here, to see what sets it:'
+                    ' SELECT name, source, sourcefile FROM pg_settings;')
+        return ''
+
+
+class Streaming(Server):
+    """A server that is a primary or a standby."""
+
+    def __init__(self, ctx: Context) -> None:
+        super().__init__(ctx)
+        addresses = ctx.replication.addresses if ctx.replication else {}
+        self.members: dict[str, Address] = {node: (address, self.port) for node, address in addresses.items()}
+        for entry in ctx.param('members') or []:
+            node, _, place = entry.partition('=')
+            address, _, port = place.rpartition(':')
+            if not (node and address and port.isdigit()):
+                raise ctx.KitError('DENIED', f"members: '{entry}' is not node=address:port")
+            self.members[node.strip()] = (address, int(port))
+        if ctx.node not in self.members:
+            raise ctx.KitError('DENIED', f'{ctx.node} is not among the members {", ".join(self.members)}; set: members')
+        self.port = self.members[ctx.node][1]
+        self.others = {node: place for node, place in self.members.items() if node != ctx.node}
+        self.signal = f'{self.data}/standby.signal'
+        self.claim = f'{self.own}/primary'
+        self.rewinding = f'{self.own}/rewinding'
+
+    def demotion(self) -> list[str]:
+        return ['/bin/sh', '-c', DEMOTE, 'ark-end', self.data, self.user]
+
+    def let_go(self) -> None:
+        self.ctx.let_go(self.demotion())
+
+    def demote(self) -> None:
+        """From now on it belongs to the member, and starts as a standby."""
+        self.must(f'make a standby of {self.data}', self.ctx.exec(self.demotion()))
+
+    def conninfo(self, places: list[Address], *more: str) -> str:
+        return ' '.join(['host=' + ','.join(address for address, _ in places),
+                         'port=' + ','.join(str(port) for _, port in places), f'user={self.peer_user}',
+                         'connect_timeout=3 keepalives_idle=5 keepalives_interval=2 keepalives_count=3', *more])
+
+    def following(self, places: list[Address], *more: str) -> str:
+        """The WAL receiver ignores connect_timeout: only tcp_user_timeout gets it past a dead address."""
+        password = [f'passfile={self.own}/pgpass'] if self.ctx.param('password-secret') or self.peer_password() else []
+        return self.conninfo(places, f'application_name={self.ctx.node} tcp_user_timeout=3000', *password, *more)
+
+    def settings(self) -> dict[str, str]:
+        names = ', '.join(f'"{node}"' for node in sorted(self.others))
+        return {
+            **super().settings(), 'hot_standby': 'on', 'wal_log_hints': 'on', 'wal_keep_size': str(self.ctx.param('keep-wal')),
+            'recovery_target_timeline': 'latest', 'wal_retrieve_retry_interval': '500', 'wal_receiver_status_interval': '1',
+            'wal_receiver_timeout': '5000', 'wal_sender_timeout': '5000', 'cluster_name': self.ctx.node,
+            'synchronous_standby_names': f'ANY 1 ({names})' if self.ctx.param('synchronous') and names else '',
+            'primary_conninfo': self.following(list(self.others.values()), 'target_session_attrs=read-write')
+            if self.others else '',
+        }
+
+    def configure(self, **more: str) -> None:
+        if 'wal_level' not in more:
+            level = self.run('postgres', '-C', 'wal_level', '-D', self.data, '-c', f'config_file={self.users_config()}').stdout
+            more['wal_level'] = 'logical' if level.strip() == 'logical' else 'replica'
+        super().configure(max_wal_senders='10', **more)
+        self.write_password()
+
+    def write_password(self) -> None:
+        secret, password = self.ctx.param('password-secret'), self.peer_password()
+        if secret or password:
+            self.must(f'write {self.own}/pgpass', self.ctx.exec(
+                ['sh', '-c', PASSFILE, 'sh', f'{self.own}/pgpass'], user=self.user,
+                cwd='/', env={'PGPASSWORD': password} if password else {}, secret_env={} if password else {'PGPASSWORD': secret}))
+
+    def reconfigure(self, **more: str) -> None:
+        self.ctx.gate()
+        self.configure(**more)
+        self.reload()
+
+    def apply_settings(self) -> None:
+        """Puts the parameters of this resource in force: the server may have been started with others."""
+        status = self.status()
+        if status.stale:
+            self.reconfigure(**status.fixed)
+            self.ctx.wait_until(lambda: not self.status().stale, timeout=10000, interval=50,
+                                what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
+
+    def reset_conninfo(self) -> None:
+        """Removes a primary_conninfo of ALTER SYSTEM or pg_basebackup -R, which ties a standby to one primary."""
+        if 'primary_conninfo' in self.status().overridden:
+            self.ctx.gate()
+            self.ctx.log.warn('removing primary_conninfo from postgresql.auto.conf')
+            self.must('reset primary_conninfo', self.ask('alter system reset primary_conninfo', self.place()))
+            self.reconfigure()
+
+    def status_query(self) -> str:
+        return STATUS % ', '.join(map(quoted, self.settings()))
+
+    def status(self) -> Status:
+        row, error = self.query(self.status_query())
+        if not row:
+            raise self.ctx.KitError('BROKEN', f'cannot read the state of replication: {error}. Next: read {self.own}/server.log')
+        return Status(row, self.settings())
+
+    def ask_position(self, at: Address | None = None) -> Position | None:
+        if at and not self.ctx.tcp_connect(at[0], at[1], 1000):
+            return None
+        row, _ = self.query(POSITION, at)
+        return Position(row) if row else None
