@@ -117,6 +117,10 @@ class Member(MemberBased):
         if not self.follows(primary):
             self.rejoin(primary)
 
+    def rejoin(self, primary: str) -> None:
+        if self.rewind(primary):
+            self.start_rewound(primary)
+
     def rebuild(self, primary: str, why: str) -> None:
         if not self.ctx.param('rebuild'):
             raise self.ctx.KitError('BROKEN', f'{why}. To replace the data here with a copy of {primary}: ark resource set'

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from ark_database.common import health, healthy, last_line
-from ark_postgresql.history import HISTORY, TERM, promotions, term_of
+from ark_postgresql.history import HISTORY, TERM, History, Terms
 from ark_postgresql.replicated import Disk, Replicated
 from ark_postgresql.server import quoted, row_of
 from ark_postgresql.slots import fingerprint, slot
@@ -53,7 +53,7 @@ ADMIT = r'''grep -q ark_replicator "$1" ||
   sed -i --follow-symlinks '1i host replication,postgres ark_replicator all scram-sha-256  # added by ark' "$1"'''
 
 # Before a promotion: appends the line $2 to the history file $1, creates the file $3, and removes from the file $4 what ALTER SYSTEM
-# must not decide. PostgreSQL begins the next history file with the text of the present one.
+# must not decide. PostgreSQL begins the next history file with the text of the present one, unless the archive has that file.
 PREPARE = r'''printf '%s\n' "$2" >> "$1"
 : > "$3"
 names='^[[:space:]]*(synchronous_standby_names|primary_conninfo)\>'
@@ -69,6 +69,8 @@ class Primary(Replicated):
         self.let_go()
         status = self.running()
         if status and not status.in_recovery:
+            if Terms(self).promoted_from:  # the last restore was interrupted
+                self.record_term(self.must('read the history', self.ask(HISTORY, self.place())))
             self.apply_settings()
             return
         if self.cluster.create and not self.initialised():
@@ -77,7 +79,7 @@ class Primary(Replicated):
         if not self.initialised():
             raise self.ctx.KitError('DENIED', f'{self.data} holds no PostgreSQL data. Is its disk mounted?')
         disk, floor = self.whole_copy(standby), self.cluster.floor
-        if floor and (disk.identity != floor.identity or term_of(disk.lineage) < floor.epoch or disk.end < floor.offset):
+        if floor and (disk.identity != floor.identity or disk.history.term() < floor.epoch or disk.end < floor.offset):
             raise self.ctx.KitError('DENIED', f'{self.data} has changed since it was chosen, and lacks acknowledged writes')
         if standby and disk.strays:  # it would record a descent from a timeline that it has not reached
             self.halt()
@@ -105,14 +107,15 @@ class Primary(Replicated):
         """Afterwards a standby runs with the settings of the primary."""
         self.take_over()
         self.ctx.gate()
-        self.must('record the term', self.as_user('sh', '-ec', PREPARE, 'sh', self.history_file(disk.timeline),
+        Terms(self).save(disk.identity, disk.history, self.cluster.term, promoted_from=disk.history.timeline)
+        self.must('record the term', self.as_user('sh', '-ec', PREPARE, 'sh', self.history_file(disk.history.timeline),
                                                   f'{TERM}{self.cluster.term}', self.claim, f'{self.data}/postgresql.auto.conf'))
         if self.acknowledgers():
             self.delete(self.alone)
         if not standby:
             # A hot standby refuses lower limits than the last primary had, and may need a primary to open its first session.
             self.launch('-w', '-t', str(max(1, self.ctx.time_left() // 1000 - 3)), hot_standby='off',
-                        recovery_target_timeline=str(disk.timeline))
+                        recovery_target_timeline=str(disk.history.timeline))
             return
         self.reconfigure(**standby.fixed)
         self.ctx.wait_until(lambda: self.make_slots() == self.acknowledgers(), timeout=10000, interval=20,
@@ -138,7 +141,7 @@ class Primary(Replicated):
             self.ctx.sleep(pause)
             row, error = self.query(f'select ({HISTORY}) where not pg_is_in_recovery()')
             if any(row):
-                self.ensure_term(*json.loads('|'.join(row)))
+                self.record_term('|'.join(row))
                 return True
             if error and self.readiness() == 0:  # it accepts sessions, though not that of this kit
                 self.status()
@@ -147,11 +150,15 @@ class Primary(Replicated):
                 self.query(UNBLOCK)
         return False
 
-    def ensure_term(self, timeline: str, history: str) -> None:
-        """With a restore_command, PostgreSQL may have taken the text of the history from the archive."""
-        if term_of(promotions(history)) != self.cluster.term:
-            earlier, _, last = history.rstrip('\n').rpartition('\n')
-            self.write(self.history_file(int(timeline, 16)), f'{earlier}\n{TERM}{self.cluster.term}\n{last}\n')
+    def record_term(self, answer: str) -> None:
+        """Completes DATA.ark/terms from the answer to HISTORY, and the history file, from which standbys learn the terms."""
+        timeline, text = json.loads(answer)
+        history, terms = History(int(timeline, 16), text or ''), Terms(self)
+        as_written = history.text()
+        terms.complete(terms.identity, history, was_primary=True)
+        if history.text() != as_written:
+            self.write(self.history_file(history.timeline), history.text())
+        terms.save(terms.identity, history, self.cluster.term)
 
     def request_checkpoint(self) -> None:
         """The checkpoint goes on when the statement is cancelled."""
@@ -206,7 +213,7 @@ class Primary(Replicated):
         # Each WAL sender loads the configuration by itself.
         acknowledging = {name for name, _, priority, _ in seen['standbys'] if priority and name in self.others}
         return {
-            'position': {'identity': seen['identity'], 'epoch': term_of(promotions(seen['history'] or '')), 'offset': seen['offset']},
+            'position': {'identity': seen['identity'], 'epoch': History(0, seen['history'] or '').term(), 'offset': seen['offset']},
             'unit': 'bytes',
             'acknowledgers': {'nodes': sorted({*told.nodes, *acknowledging}), 'count': told.count if waits else 0},
             'standbys': [{'node': name, 'offset': flushed,

@@ -41,8 +41,8 @@ class Repairable(Streaming):
         position = self.history(primary).get(timeline)
         return None if position is None else (timeline, position)
 
-    def rejoin(self, primary: str, fork: tuple[int, int] | None = None) -> None:
-        """By pg_rewind, which removes what only this node has written; by a copy when that does not help."""
+    def rewind(self, primary: str, fork: tuple[int, int] | None = None) -> bool:
+        """Removes what only this node has written. False if the data had to be replaced instead."""
         self.ctx.log.warn(f'pg_rewind undoes what this server may have written and {primary} does not have')
         self.query('checkpoint', self.members[primary])  # pg_rewind reads the timeline of the last checkpoint
         self.stop()
@@ -62,7 +62,9 @@ class Repairable(Streaming):
             self.delete(self.rewinding)
         if not rewound.ok:
             self.rebuild(primary, f'pg_rewind: {last_line(rewound.stderr)}')
-            return
+        return rewound.ok
+
+    def start_rewound(self, primary: str) -> None:
         try:
             self.start()
         except self.ctx.KitError as error:
@@ -114,6 +116,7 @@ class Repairable(Streaming):
         if self.initialised() or (replace and self.ctx.list_dir(self.data)):
             self.delete(old)
             self.must(f'move {self.data} to {old}', self.in_parent('mv', '-T', self.data, old))
+        self.delete(f'{self.own}/terms')  # they are those of the old data
         self.must(f'move {new} to {self.data}', self.in_parent('mv', '-T', new, self.data))
         self.delete(self.rewinding)
 

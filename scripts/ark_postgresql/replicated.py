@@ -7,7 +7,7 @@ commit waits for. The servers reach each other as the role ark_replicator.
 from __future__ import annotations
 
 from ark_database.common import last_line
-from ark_postgresql.history import promotions, term_of
+from ark_postgresql.history import History, Terms
 from ark_postgresql.repair import Repairable
 from ark_postgresql.server import HUNG_SECONDS
 from ark_postgresql.slots import slot
@@ -18,7 +18,6 @@ TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
     from typing import Literal
     from ark import Context, CopyPosition, Replication
-    from ark_postgresql.history import History, Promotion
 
 # Flushes the files that the input names, and runs pg_waldump. Prints its exit code, and the length, position and type of the last record.
 LAST_RECORD = r'''xargs -0 sync -- || exit
@@ -30,22 +29,20 @@ LAST_RECORD = r'''xargs -0 sync -- || exit
 class Disk:
     """What the files of a copy show."""
 
-    def __init__(self, identity: str, history: History, end: int, needed: int, strays: list[str]) -> None:
+    def __init__(self, identity: str, history: History, end: int, needed: int, strays: list[int], knows_term: bool) -> None:
         self.identity = identity
-        self.timeline, self.lineage = history
+        self.history = history
+        self.knows_term = knows_term
         self.end = end  # of its WAL
         self.needed = needed  # the data is consistent only when this much is replayed
-        self.strays = strays  # history files of later timelines, of which it has no WAL
+        self.strays = strays  # later timelines, of which it has a history file and no WAL
 
     def position(self) -> CopyPosition:
-        return {'identity': self.identity, 'epoch': term_of(self.lineage), 'offset': self.end}
+        return {'identity': self.identity, 'epoch': self.history.term(), 'offset': self.end}
 
 
 class Replicated(Repairable):
-    """One resource for all servers. A copy's position is the term of its timeline and the end of the WAL on its disk.
-
-    Two primaries may give their timelines the same number, so each writes its term into the timeline's history file.
-    """
+    """One resource for all servers. A copy's position is the term of its timeline and the end of the WAL on its disk."""
 
     def __init__(self, ctx: Context, cluster: Replication) -> None:
         super().__init__(ctx)
@@ -133,6 +130,9 @@ class Replicated(Repairable):
         disk = self.on_disk(standby)
         if disk.end < disk.needed:
             raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} ends at {lsn_text(disk.end)}, before the data is consistent')
+        if not disk.knows_term:  # too low a term could get a copy promoted that lacks writes which this one has acknowledged
+            raise self.ctx.KitError('BROKEN', f'it has received timeline {disk.history.timeline} before it was told its term. Next: start'
+                                              f' the last primary, or, at the risk of losing writes: rm {self.own}/terms')
         return disk
 
     def on_disk(self, standby: Status | None) -> Disk:
@@ -147,8 +147,8 @@ class Replicated(Repairable):
         for timeline in [*sorted(later, reverse=True), oldest]:
             if timeline != oldest and not any(len(name) == 24 and name.startswith(f'{timeline:08X}') for name in files):
                 continue
-            lineage = self.lineage(timeline)
-            fork = lineage[-1][2] if lineage else 0
+            history = self.history_of(timeline)
+            fork = history.start()
             names = segments(files, timeline, max(start, fork), size)
             if not names and start > fork and start % size:
                 raise self.ctx.KitError('BROKEN', f'{self.data}/pg_wal/{segment(timeline, start, size)} is missing')
@@ -157,14 +157,16 @@ class Replicated(Repairable):
                 break
         if end == start and not standby:
             raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} lacks its last checkpoint, at {lsn_text(start)}')
-        return Disk(control['Database system identifier'], (timeline, lineage), end, lsn(control['Minimum recovery ending location']),
-                    [self.history_file(each) for each in later if each > timeline])
+        identity = control['Database system identifier']
+        was_primary = control['Database cluster state'] not in ('in archive recovery', 'shut down in recovery')
+        knows_term = Terms(self).complete(identity, history, was_primary)
+        return Disk(identity, history, end, lsn(control['Minimum recovery ending location']), [each for each in later if each > timeline], knows_term)
 
     def history_file(self, timeline: int) -> str:
         return f'{self.data}/pg_wal/{timeline:08X}.history'
 
-    def lineage(self, timeline: int) -> list[Promotion]:
-        return promotions(self.must('read the history', self.as_user('cat', self.history_file(timeline)))) if timeline > 1 else []
+    def history_of(self, timeline: int) -> History:
+        return History(timeline, self.must('read the history', self.as_user('cat', self.history_file(timeline))) if timeline > 1 else '')
 
     def end_of_wal(self, start: int, names: list[str], size: int, page: int) -> int:
         if not names:

@@ -5,15 +5,11 @@ from __future__ import annotations
 import json
 
 from ark_database.common import last_line
-from ark_postgresql.history import HISTORY, promotions
+from ark_postgresql.history import HISTORY, History, Terms
 from ark_postgresql.replicated import Disk, Replicated
 from ark_postgresql.server import quoted, row_of
 from ark_postgresql.slots import slot
 from ark_postgresql.streaming import UNUSED_SLOT, Status
-
-TYPE_CHECKING = False  # GraalPy takes long to import typing
-if TYPE_CHECKING:
-    from ark_postgresql.history import History
 
 # Whether no session is left for an ordinary user.
 FULL = """select count(*) >= current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
@@ -30,6 +26,10 @@ class Standby(Replicated):
         self.let_go()
         self.take_over()
         status = self.running()
+        if status and status.source and Terms(self).term != self.cluster.term:  # it could not be promoted, so it must not count as current
+            self.source = None
+            status = self.stop_receiving(status)
+            self.source = primary
         if status and status.source and not (status.stale or 'primary_conninfo' in status.overridden or self.cluster.rebuild):
             if status.overridden:
                 self.ctx.warn(status.override_warning(self))
@@ -60,14 +60,21 @@ class Standby(Replicated):
             self.rebuild(primary, str(error))
             raise
         fork = self.divergence(primary, disk, theirs)
-        if disk.strays:  # PostgreSQL would steer for such a timeline, and never fetch another one of that number
+        expected = {each.place for each in theirs.promotions}
+        strays = [each for each in disk.strays if any(step.place not in expected for step in self.history_of(each).promotions)]
+        if strays:  # PostgreSQL would steer for such a timeline, and never fetch another one of that number
             self.halt()
-            self.delete(*disk.strays)
+            self.delete(*map(self.history_file, strays))
             status = None
+        for own, its in zip(disk.history.promotions[:disk.history.shared_with(theirs)], theirs.promotions):
+            its.term = own.term if its.term is None else its.term
         self.source = primary
         if fork:
-            self.await_checkpoint(primary, theirs[0])
-            self.rejoin(primary, fork)
+            self.await_checkpoint(primary, theirs.timeline)
+            self.rewind(primary, fork)
+        Terms(self).save(disk.identity, theirs, self.cluster.term)
+        if fork:
+            self.start_rewound(primary)
         else:
             self.connect(primary, status)
 
@@ -111,21 +118,20 @@ class Standby(Replicated):
             raise self.ctx.KitError('TRANSIENT', f'cannot reach the primary on {primary}: {error}. Next: check that {address} lets'
                                                  f' port {port} in, and listen_addresses there')
         timeline, text = json.loads(last_line('|'.join(row)))
-        return int(timeline, 16), promotions(text or '')
+        return History(int(timeline, 16), text or '')
 
     def divergence(self, primary: str, disk: Disk, history: History) -> tuple[int, int] | None:
         """Where the copy leaves the primary's history. It must not connect then: it could acknowledge what it cannot replay."""
         if self.cluster.floor and disk.identity != self.cluster.floor.identity:
             self.rebuild(primary, f'{self.data} holds another database')
-        lineage, theirs = disk.lineage, history[1]
-        shared = next((at for at, (own, its) in enumerate(zip(lineage, theirs)) if own != its), min(len(lineage), len(theirs)))
-        if shared == len(lineage):
-            is_ahead = shared < len(theirs) and max(disk.end, disk.needed) > theirs[shared][2]
-            return (disk.timeline, theirs[shared][2]) if is_ahead else None
-        own, its = ({left for _, left, _ in each[shared + 1:]} | {last} for last, each in ((disk.timeline, lineage), history))
-        if shared == len(theirs) or own & its:  # pg_rewind cannot tell timelines of one number apart
+        mine, shared = disk.history, disk.history.shared_with(history)
+        if shared == len(mine.promotions):
+            left = history.promotions[shared].at if shared < len(history.promotions) else None
+            return (mine.timeline, left) if left is not None and max(disk.end, disk.needed) > left else None
+        own, its = ({step.timeline for step in each.promotions[shared:]} for each in (mine, history))
+        if not its or own & its:  # pg_rewind cannot tell timelines of one number apart
             self.rebuild(primary, f'this copy has a timeline {min(own & its or own)} that {primary} does not come from')
-        return disk.timeline, lineage[-1][2]
+        return mine.timeline, mine.start()
 
     def await_checkpoint(self, primary: str, timeline: int) -> None:
         """pg_rewind takes the primary's timeline from its last checkpoint. A checkpoint goes on when its statement times out."""

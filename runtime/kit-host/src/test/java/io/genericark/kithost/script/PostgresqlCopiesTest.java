@@ -54,6 +54,13 @@ class PostgresqlCopiesTest {
               exit when rest >= 320 and (pg_current_wal_insert_lsn() - '0/0') %% %d in (24, 40);
             end loop; end $$; select pg_current_wal_insert_lsn() - '0/0'""";
 
+    /** As in PostgreSQL's manual, except that a reader never sees half a file. */
+    private static final String ARCHIVE = """
+            archive_mode = on
+            archive_command = 'test ! -f @ARCHIVE@/%f && cp %p @ARCHIVE@/new.$$ && mv @ARCHIVE@/new.$$ @ARCHIVE@/%f'
+            restore_command = 'cp @ARCHIVE@/%f %p'
+            """;
+
     private static Path original = Path.of("");
 
     private final RecoveryKit kit = SampleKitContract.load("postgresql", Python.SYSTEM);
@@ -61,6 +68,8 @@ class PostgresqlCopiesTest {
     private final List<Node> nodes = new ArrayList<>();
     private final List<Process> sessions = new ArrayList<>();
     private Path root = Path.of("");
+    private Path archive = Path.of("");
+    private String settings = ARCHIVE;
     private String programs = Services.CHOSEN_POSTGRESQL;
 
     private Optional<String> owner = Optional.empty();
@@ -94,6 +103,7 @@ class PostgresqlCopiesTest {
     @BeforeEach
     void letPostgresIn(@TempDir Path directory) throws IOException {
         root = open(directory);
+        archive = Services.directoryOf(USER, root.resolve("archive"));
     }
 
     @AfterEach
@@ -224,6 +234,7 @@ class PostgresqlCopiesTest {
 
     @Test
     void twoTimelinesWithOneNumberAreToldApart() throws Exception {
+        settings = ""; // an archive prevents this
         Node a = new Node("node-a");
         Node b = new Node("node-b");
         Node c = new Node("node-c");
@@ -242,6 +253,7 @@ class PostgresqlCopiesTest {
 
     @Test
     void theHistoryOfATimelineThatACopyNeverReachedDoesNotHideItsTerm() throws Exception {
+        settings = ""; // an archive prevents this
         Node a = new Node("node-a");
         Node b = new Node("node-b");
         Node c = new Node("node-c");
@@ -539,6 +551,7 @@ class PostgresqlCopiesTest {
 
     @Test
     void removedWalIsFoundInTheFileOfTheLoggingCollector() throws Exception {
+        settings = ""; // an archive prevents this
         Node a = new Node("node-a");
         Node b = new Node("node-b");
         begin(a, b);
@@ -555,9 +568,82 @@ class PostgresqlCopiesTest {
         assertThatThrownBy(b::follow).hasMessageContainingAll("has already been removed", "ark data rebuild pg node-b");
     }
 
+    @Test
+    @Tag("safety")
+    void anArchiveChangesNothingAboutAFailover() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        restartWithArchivedHistory(a, b);
+        b.follow();
+        assertReplicates(a, b);
+        Position last = replicable.lead(a.context()).position();
+        a.die();
+
+        assertThat(b.position().epoch()).isEqualTo(last.epoch());
+        promote(b);
+        assertThat(b.ask("select count(*) from t")).isEqualTo("1");
+    }
+
+    @Test
+    void aStandbyThatWasNotToldTheTermNeitherHasAPositionNorFollows() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        restartWithArchivedHistory(a, b);
+        assertReplicates(a, b); // it has reconnected by itself
+        a.ask("alter role ark_replicator nologin");
+
+        assertThatThrownBy(b::follow).hasMessageContaining("cannot reach the primary");
+        eventually().until(() -> replicable.lead(a.context()).standbys().isEmpty());
+        assertThatThrownBy(b::position).hasMessageContaining("timeline 3 before it was told its term");
+
+        a.ask("alter role ark_replicator login");
+        b.follow();
+        assertThat(b.position().epoch()).isEqualTo(term);
+    }
+
+    /** The kit of 0.3.0 differs in that it keeps no file of terms. */
+    @Test
+    void dataOfAnEarlierVersionLearnsTheTermsThatAnArchiveHasLost() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        restartWithArchivedHistory(a, b);
+        assertReplicates(a, b);
+        b.die();
+        for (Node node : nodes) {
+            Files.delete(node.own.resolve("terms"));
+        }
+
+        b.follow();
+
+        kit.remove(a.context());
+        assertThat(b.position()).isEqualTo(a.position());
+        assertThat(b.position().epoch()).isEqualTo(term);
+        promote(b);
+        a.follow();
+        assertReplicates(b, a);
+    }
+
+    /** PostgreSQL makes the new history file from the archived one. The standby prefers the archive, too. */
+    private void restartWithArchivedHistory(Node primary, Node standby) throws Exception {
+        eventually().until(() -> Files.exists(archive.resolve("00000002.history")));
+        kit.remove(primary.context());
+        promote(primary);
+        eventually().until(() -> Files.exists(archive.resolve("00000003.history")));
+        // The archiver usually gets the file before the kit has added the term.
+        Services.run(USER, List.of("sed", "-i", "/ark term 2/d", archive + "/00000003.history"));
+        Services.run(USER, List.of("cp", archive + "/00000003.history", standby.data + "/pg_wal/"));
+    }
+
     /** The first node has the data, and the others copy it. */
     private void begin(Node first, Node... others) throws Exception {
         Services.run(USER, List.of("cp", "-a", original.toString(), first.data.toString()));
+        Files.writeString(
+                first.data.resolve("postgresql.conf"),
+                settings.replace("@ARCHIVE@", archive.toString()),
+                StandardOpenOption.APPEND);
         promote(first);
         first.ask("create table t (n int)");
         for (Node other : others) {
