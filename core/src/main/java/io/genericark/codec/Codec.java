@@ -8,12 +8,14 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.CommandResult;
 import io.genericark.core.command.Submission;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -47,8 +49,18 @@ public final class Codec {
         return MAPPER;
     }
 
+    /** In a form that every version reads which knows the command. */
     public static byte[] encode(Submission submission) {
-        return MAPPER.writeValueAsBytes(submission);
+        return encode(submission, FormatLevels.OLDEST);
+    }
+
+    /** For the log of a cluster that has this format level. */
+    public static byte[] encode(Submission submission, int level) {
+        return writer(level).writeValueAsBytes(submission);
+    }
+
+    private static ObjectWriter writer(int level) {
+        return MAPPER.writer().withAttribute(MessageJson.CODES, Feature.MESSAGE_CODES.existsAt(level));
     }
 
     public static Submission decodeSubmission(byte[] json) {
@@ -68,7 +80,7 @@ public final class Codec {
 
     /** A snapshot in the format that all nodes of the cluster read. */
     public static byte[] encodeState(ClusterState state) {
-        return MAPPER.writeValueAsBytes(new Snapshot(format(state.formatLevel()), state));
+        return writer(state.formatLevel()).writeValueAsBytes(new Snapshot(format(state.formatLevel()), state));
     }
 
     private static String format(int level) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -20,6 +21,7 @@ import io.genericark.core.placement.Placement;
 import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Replication;
+import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.state.ClusterStore;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.FencingSettings;
@@ -34,6 +36,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.module.SimpleModule;
@@ -52,6 +56,9 @@ final class CoreModule extends SimpleModule {
         addDeserializer(Message.class, new MessageJson.Deserializer());
         setMixInAnnotation(ClusterEvent.class, HasText.class);
         setMixInAnnotation(Rejection.class, HasText.class);
+        setMixInAnnotation(Diagnostic.class, HasTitle.class);
+        setMixInAnnotation(ResourceStatus.class, HasNote.class);
+        setMixInAnnotation(Command.Report.class, IsReport.class);
         setMixInAnnotation(Command.class, Named.class);
         CommandTable.ROWS.forEach(row -> registerSubtypes(new NamedType(row.type(), row.storedName())));
         setMixInAnnotation(SubmitResult.class, Named.class);
@@ -96,7 +103,28 @@ final class CoreModule extends SimpleModule {
     /** Stores a message under the name {@code text}. */
     private interface HasText {
         @JsonProperty("text")
+        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
         Message message();
+    }
+
+    private interface HasTitle {
+        @JsonProperty("what")
+        @JsonSerialize(using = MessageJson.TextSerializer.class)
+        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        Message title();
+    }
+
+    private interface HasNote {
+        @JsonProperty("note")
+        @JsonSerialize(using = MessageJson.TextSerializer.class)
+        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        Message remark();
+    }
+
+    private interface IsReport {
+        @JsonSerialize(using = MessageJson.TextSerializer.class)
+        @JsonDeserialize(using = MessageJson.TextDeserializer.class)
+        Message note();
     }
 
     /** The nullable properties of the core, by name. Every other property must be present. */

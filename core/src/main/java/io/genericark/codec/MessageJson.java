@@ -1,6 +1,8 @@
 package io.genericark.codec;
 
+import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -10,28 +12,60 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.ser.std.StdSerializer;
 
-/** A message without values is a string, as all texts were before {@code ark.state/4}; any other is its template and its values. */
+/**
+ * A message is its code and its values, its template and its values, or without values a string. Codes are written only where the attribute
+ * {@link #CODES} says that every reader knows them. Elsewhere {@link LegacyTexts} stand for them, so a message is read back the same at every
+ * format level.
+ */
 final class MessageJson {
+    static final String CODES = "codes";
+
     private MessageJson() {}
 
     private record Parts(String template, List<Message> values) {}
 
-    static final class Serializer extends StdSerializer<Message> {
+    private record Coded(MessageCode code, List<Message> values) {}
+
+    static class Serializer extends StdSerializer<Message> {
         Serializer() {
             super(Message.class);
         }
 
         @Override
         public void serialize(Message message, JsonGenerator to, SerializationContext context) {
-            if (message.values().isEmpty()) {
-                to.writeString(message.template());
-            } else {
-                context.writeValue(to, new Parts(message.template(), message.values()));
+            var hasCodes = Boolean.TRUE.equals(context.getAttribute(CODES));
+            var code = message.code();
+            if (hasCodes && code != null) {
+                context.writeValue(to, new Coded(code, message.values()));
+                return;
             }
+            var words = hasCodes ? message : withoutCodes(message);
+            if (words.values().isEmpty() && !(hasCodes && passesForOurs(words))) {
+                to.writeString(words.template());
+            } else {
+                context.writeValue(to, new Parts(words.template(), words.values()));
+            }
+        }
+
+        Message withoutCodes(Message message) {
+            return LegacyTexts.worded(message);
+        }
+
+        /** As a string, the words of a kit or a user would be read back with a code. */
+        private static boolean passesForOurs(Message words) {
+            return LegacyTexts.read(words.template()).code() != null;
         }
     }
 
-    static final class Deserializer extends StdDeserializer<Message> {
+    /** For a property that earlier versions read as a string. */
+    static final class TextSerializer extends Serializer {
+        @Override
+        Message withoutCodes(Message message) {
+            return Message.of(LegacyTexts.worded(message).text());
+        }
+    }
+
+    static class Deserializer extends StdDeserializer<Message> {
         Deserializer() {
             super(Message.class);
         }
@@ -39,10 +73,29 @@ final class MessageJson {
         @Override
         public Message deserialize(JsonParser from, DeserializationContext context) {
             if (from.hasToken(JsonToken.VALUE_STRING)) {
-                return new Message(from.getString(), List.of());
+                return read(from.getString());
             }
-            var parts = context.readValue(from, Parts.class);
-            return new Message(parts.template(), parts.values());
+            var tree = context.readTree(from);
+            if (tree.has("code")) {
+                var coded = context.readTreeAsValue(tree, Coded.class);
+                return Message.of(coded.code(), coded.values().toArray());
+            }
+            var parts = context.readTreeAsValue(tree, Parts.class);
+            return parts.values().isEmpty()
+                    ? Message.of(parts.template())
+                    : LegacyTexts.read(parts.template(), parts.values());
+        }
+
+        Message read(String text) {
+            return LegacyTexts.read(text, List.of());
+        }
+    }
+
+    /** For a property in which earlier versions wrote the values into the sentence. */
+    static final class TextDeserializer extends Deserializer {
+        @Override
+        Message read(String text) {
+            return LegacyTexts.read(text);
         }
     }
 }

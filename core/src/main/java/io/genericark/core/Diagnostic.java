@@ -4,11 +4,30 @@ package io.genericark.core;
  * A problem with its reason and the way out.
  *
  * @param severity ERROR: something has failed or would fail; WARNING: an operator should check it; INFO: a note
- * @param what what is wrong, or what was checked, such as {@code ec2:ReplaceRoute}
- * @param why the reason; empty when {@code what} includes it
+ * @param title what is wrong, or what was checked, such as {@code ec2:ReplaceRoute}
+ * @param why the reason; empty when {@code title} includes it
  * @param next what an operator should do; empty when that is not known
  */
-public record Diagnostic(Severity severity, String what, String why, String next) {
+public record Diagnostic(Severity severity, Message title, String why, String next) {
+    /** Of a title without a code only the text is stored, so only that is kept. */
+    public Diagnostic {
+        if (!title.values().isEmpty() && title.parts().allMatch(part -> part.code() == null)) {
+            title = Message.of(title.text());
+        }
+    }
+
+    public Diagnostic(Severity severity, String what, String why, String next) {
+        this(severity, Message.of(what), why, next);
+    }
+
+    public static Diagnostic error(Message title, String why, String next) {
+        return new Diagnostic(Severity.ERROR, title, why, next);
+    }
+
+    public static Diagnostic warning(Message title, String why, String next) {
+        return new Diagnostic(Severity.WARNING, title, why, next);
+    }
+
     public static Diagnostic error(String what, String why, String next) {
         return new Diagnostic(Severity.ERROR, what, why, next);
     }
@@ -27,9 +46,14 @@ public record Diagnostic(Severity severity, String what, String why, String next
         return text.contains("Next: ") || text.contains("Next, ");
     }
 
+    /** The title in English. */
+    public String what() {
+        return title.text();
+    }
+
     /** What is wrong, and why. */
     public String text() {
-        return why.isEmpty() ? what : what + ": " + why;
+        return why.isEmpty() ? what() : what() + ": " + why;
     }
 
     /** What is wrong, why, and what to do next. */
@@ -39,17 +63,17 @@ public record Diagnostic(Severity severity, String what, String why, String next
 
     /** The sentence as a template with values. */
     public Message message() {
-        var text = why.isEmpty() ? Message.of("{}", what) : Message.of("{}: {}", what, why);
+        var text = why.isEmpty() ? Message.of("{}", title) : Message.of("{}: {}", title, why);
         return next.isEmpty() ? text : Message.of("{}. Next: {}", text, next);
     }
 
     /** The same problem, introduced as one of this machine. */
     public Diagnostic on(NodeId node) {
-        return new Diagnostic(severity, "on " + node + ", " + what, why, next);
+        return new Diagnostic(severity, Message.of("on {}, {}", node, title), why, next);
     }
 
     /** True for the same problem, even in other words. */
     public boolean isAbout(Diagnostic other) {
-        return severity == other.severity && what.equals(other.what);
+        return severity == other.severity && title.equals(other.title);
     }
 }

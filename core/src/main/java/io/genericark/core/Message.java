@@ -12,12 +12,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template whole sentences or clauses, in which {@code {}} stands for the next value; without values it is the text, word for
  *     word
+ * @param code what identifies it in any wording; null if no code has to recognize it
  */
-public record Message(String template, List<Message> values) {
+public record Message(
+        String template, List<Message> values, @Nullable MessageCode code) {
     private static final String PLACE = "{}";
 
     public Message {
         values = List.copyOf(values);
+    }
+
+    public Message(String template, List<Message> values) {
+        this(template, values, null);
+    }
+
+    public static Message of(MessageCode code, @Nullable Object... values) {
+        return new Message(code.template(), of("", values).values(), code);
     }
 
     /** A message among the values stays one; everything else becomes its text. */
@@ -39,6 +49,30 @@ public record Message(String template, List<Message> values) {
     /** These names, separated by spaces. */
     public static Message words(Collection<?> names) {
         return of(names.stream().map(Object::toString).collect(Collectors.joining(" ")));
+    }
+
+    public boolean isEmpty() {
+        return template.isEmpty();
+    }
+
+    /** True if it has one of these codes. */
+    public boolean is(MessageCode... codes) {
+        return Stream.of(codes).anyMatch(each -> each == code);
+    }
+
+    /** Itself, its values, and theirs. */
+    public Stream<Message> parts() {
+        return Stream.concat(Stream.of(this), values.stream().flatMap(Message::parts));
+    }
+
+    /** True if it is the other one, or its last value ends with that. */
+    public boolean endsWith(Message other) {
+        return equals(other) || (!values.isEmpty() && values.getLast().endsWith(other));
+    }
+
+    /** The message that it continues after a semicolon; otherwise itself. */
+    public Message firstClause() {
+        return !values.isEmpty() && template.startsWith(PLACE + ";") ? values.getFirst() : this;
     }
 
     /** The message in English. */

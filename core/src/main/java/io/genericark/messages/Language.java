@@ -1,5 +1,6 @@
 package io.genericark.messages;
 
+import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
 import java.util.Map;
 import java.util.Set;
@@ -66,7 +67,7 @@ public enum Language {
             return message.text();
         }
         var typed = new UserTexts();
-        return typed.restore(japanese(structured(typed.hide(message))));
+        return typed.restore(japanese(structured(typed.hide(LegacyTexts.worded(message)))));
     }
 
     /** A text that ark has put together itself, and that begins with no words of a kit or a user. */

@@ -1,5 +1,7 @@
 package io.genericark.messages;
 
+import io.genericark.core.LegacyTexts;
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.messages.CatalogueEntry.Explanation;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +50,11 @@ public final class MessageCatalogue {
     /** The number of the message with this English text; empty if it has none. */
     public static String numberOf(String message) {
         return get().entryOf(message).map(CatalogueEntry::number).orElse("");
+    }
+
+    /** A message with a code keeps its number in any wording. */
+    public static String numberOf(Message message) {
+        return numberOf(LegacyTexts.worded(message).text());
     }
 
     /** The text as a line of a log: behind its number, if it has one. */

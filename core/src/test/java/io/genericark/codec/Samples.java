@@ -1,7 +1,9 @@
 package io.genericark.codec;
 
+import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.command.Command;
+import io.genericark.core.resource.ResourceStatus;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a record with every component filled, by reflection, so that a component added later is in the tests too. */
 final class Samples {
+    private static final List<Class<?>> STORED_AS_TEXT =
+            List.of(Diagnostic.class, ResourceStatus.class, Command.Report.class);
+
     private Samples() {}
 
     /** Every record at the leaves of a sealed hierarchy. */
@@ -80,6 +85,9 @@ final class Samples {
                 .filter(property -> property.since() > level);
         if (added.isPresent()) {
             return added.get().absent();
+        }
+        if (STORED_AS_TEXT.contains(component.getDeclaringRecord()) && component.getType() == Message.class) {
+            return Message.of((String) value(String.class, level));
         }
         return component.getName().equals("formatLevel") ? level : value(component.getGenericType(), level);
     }

@@ -2,14 +2,18 @@ package io.genericark.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.testing.RewordedCore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -29,11 +33,33 @@ class ScenarioTest {
 
     @TestFactory
     List<DynamicTest> promises() throws IOException {
+        return files().stream()
+                .map(f -> DynamicTest.dynamicTest(promise(f), f.toUri(), () -> keepsItsPromise(f)))
+                .toList();
+    }
+
+    @Test
+    @Tag("ci")
+    void everyScenarioDecidesAsBeforeWhenEveryMessageIsReworded() throws Exception {
+        var reworded = new RewordedCore().copyOf(Replay.class);
+
+        assertThat(files())
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(file).hasContent(RewordedCore.plain(reworded.apply(read(file)))));
+        var first = read(files().getFirst());
+        assertThat(reworded.apply(first)).as("it has other words").isNotEqualTo(first);
+    }
+
+    static final class Replay implements UnaryOperator<String> {
+        @Override
+        public String apply(String scenario) {
+            return replay(ScenarioFile.parse(scenario)).render();
+        }
+    }
+
+    private static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(SCENARIOS)) {
-            return files.filter(f -> f.toString().endsWith(".txt"))
-                    .sorted()
-                    .map(f -> DynamicTest.dynamicTest(promise(f), f.toUri(), () -> keepsItsPromise(f)))
-                    .toList();
+            return files.filter(f -> f.toString().endsWith(".txt")).sorted().toList();
         }
     }
 
@@ -43,7 +69,7 @@ class ScenarioTest {
 
     private static void keepsItsPromise(Path file) throws IOException {
         var expected = read(file);
-        var actual = replay(ScenarioFile.parse(expected)).render();
+        var actual = new Replay().apply(expected);
         if (Boolean.getBoolean("ark.regenerate")) {
             Files.writeString(file, actual);
         } else {

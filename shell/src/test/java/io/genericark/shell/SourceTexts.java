@@ -192,6 +192,9 @@ final class SourceTexts {
                         .map(source -> variable(member.getIdentifier().toString(), new Scope(source, null), depth + 1))
                         .orElse(UNKNOWN);
             case MethodInvocationTree call -> call(call, depth);
+            case NewClassTree constant
+            when scope(constant).source().name().equals("MessageCode") ->
+                of(constant.getArguments().getFirst(), depth);
             default -> UNKNOWN;
         };
     }

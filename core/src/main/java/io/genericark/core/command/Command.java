@@ -499,10 +499,10 @@ public sealed interface Command {
 
     /** @param silentMillis with a failure, how long ago the service last showed life; for the history only */
     record Report(
-            NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, String note, long silentMillis)
+            NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, Message note, long silentMillis)
             implements Command {
         public Report(NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, String note) {
-            this(node, incarnation, epoch, tag, state, note, 0);
+            this(node, incarnation, epoch, tag, state, Message.of(note), 0);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.genericark.core.health;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -84,7 +86,8 @@ public final class ClusterProblems {
                 }
             }
             case LEFT -> presence("stopped", id, Message.of("{} was stopped", id), start);
-            case LEAVING -> presence("leaving", id, Message.of("{} is stopping", id), Message.of("ark events -f"));
+            case LEAVING ->
+                presence("leaving", id, Message.of(MessageCode.NODE_STOPPING, id), Message.of("ark events -f"));
             case JOINED -> {
                 if (!node.suspectedBy().isEmpty()) {
                     presence(
@@ -117,10 +120,10 @@ public final class ClusterProblems {
         var usual = Diagnostic.hasAdvice(found.why()) ? Problem.NONE : Message.of("ark node show {}", node);
         return new Problem(
                 Kind.FINDING,
-                "problem " + node + " " + found.severity() + " " + found.what(),
+                "problem " + node + " " + found.severity() + " " + LegacyTexts.worded(found.title()),
                 found.severity(),
                 node.value(),
-                Message.of("on {}, {}", node, found.what()),
+                Message.of("on {}, {}", node, found.title()),
                 Message.of(found.why()),
                 found.next().isEmpty() ? usual : Message.of(found.next()));
     }

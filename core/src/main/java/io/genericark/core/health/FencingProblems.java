@@ -113,7 +113,7 @@ public final class FencingProblems {
 
     private static String progress(ClusterView view, NodeId node, Fence fence) {
         if (fence.attempt() == null && Fences.hasWrongTarget(view.state(), node)) {
-            return FencingCheck.wrongTarget(node);
+            return FencingCheck.wrongTarget(node).text();
         }
         var parts = new ArrayList<String>();
         var attempt = fence.attempt();

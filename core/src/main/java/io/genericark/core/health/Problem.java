@@ -35,7 +35,7 @@ public record Problem(
                 key,
                 found.severity(),
                 subject.toString(),
-                Message.of(found.what()),
+                found.title(),
                 Message.of(found.why()),
                 Message.of(found.next()));
     }
@@ -67,6 +67,6 @@ public record Problem(
     }
 
     public Diagnostic diagnostic() {
-        return new Diagnostic(severity, what.text(), why.text(), next.text());
+        return new Diagnostic(severity, what, why.text(), next.text());
     }
 }

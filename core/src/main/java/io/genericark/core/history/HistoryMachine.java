@@ -2,7 +2,6 @@ package io.genericark.core.history;
 
 import io.genericark.core.Pass;
 import io.genericark.core.command.Command;
-import io.genericark.core.resource.FailedCheck;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Scope;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class HistoryMachine {
                 batch.commands().forEach(each -> note(step, each));
             } else if (command instanceof Command.Report report) {
                 var status = step.applied.after().statusOf(report.tag(), report.node());
-                if (status.state().inService() && FailedCheck.isNoted(status.note())) {
+                if (status.state().inService() && status.verdict().isFailure()) {
                     var before = step.failedChecks.getOrDefault(report.tag(), Steps.NONE);
                     step.failedChecks.put(
                             report.tag(),

@@ -1,6 +1,7 @@
 package io.genericark.core.history;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ final class OperationText {
             case RESTART -> Message.of("restart of {}{}", name, home);
             case RESTORE -> Message.of("restore of {}{}", name, place(" on {}", goal));
             case NODE_JOINED -> Message.of("{} joined", name);
-            case NODE_STOPPED -> Message.of(open ? "{} is stopping" : "{} was stopped", name);
+            case NODE_STOPPED ->
+                open ? Message.of(MessageCode.NODE_STOPPING, name) : Message.of("{} was stopped", name);
             case NODE_LOST -> Message.of("{} was lost", name);
             case NODE_SUSPECTED -> Message.of(open ? "{} is suspected" : "{} was suspected", name);
             case DRILL -> operation.steps().kept().getLast().message();

@@ -38,22 +38,29 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
         return new Steps(all, leftOut + tooMany);
     }
 
-    /** The words of today: another version may have other templates. */
+    /** The words of today, since another version may have other templates; or the code with the words of its values. */
     private static ClusterEvent asText(ClusterEvent event) {
+        var message = event.message();
+        var code = message.code();
         return new ClusterEvent(
                 event.index(),
                 event.atMillis(),
                 event.severity(),
                 event.subject(),
-                Message.of(shortened(event.text())),
+                code == null
+                        ? shortened(message)
+                        : Message.of(
+                                code,
+                                message.values().stream().map(Steps::shortened).toArray()),
                 event.by());
     }
 
-    private static String shortened(String text) {
+    private static Message shortened(Message message) {
+        var text = message.text();
         if (text.length() <= LONGEST_TEXT) {
-            return text;
+            return Message.of(text);
         }
         var end = Character.isHighSurrogate(text.charAt(LONGEST_TEXT - 1)) ? LONGEST_TEXT - 1 : LONGEST_TEXT;
-        return text.substring(0, end) + "...";
+        return Message.of(text.substring(0, end) + "...");
     }
 }

@@ -1,5 +1,7 @@
 package io.genericark.core.machine;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CutOffNode {
     /** What such a node reports about itself. */
-    public static final String PROBLEM = "none of the hosts in ark.tcp-remote answers";
+    public static final Message PROBLEM = Message.of(MessageCode.CUT_OFF);
 
     private CutOffNode() {}
 
@@ -51,7 +53,7 @@ public final class CutOffNode {
     private static boolean canTake(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
         return Candidates.obstacle(state, hierarchy, node.id()) == null
                 && node.suspectedBy().isEmpty()
-                && node.problems().stream().noneMatch(problem -> problem.what().equals(PROBLEM))
+                && node.problems().stream().noneMatch(problem -> problem.title().is(MessageCode.CUT_OFF))
                 && !state.placementOf(hierarchy.key()).failedOn().containsKey(node.id());
     }
 

@@ -1,6 +1,7 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.drill.DrillCase;
@@ -169,12 +170,7 @@ public final class DrillChecks {
     static Optional<Message> elsewhere(ClusterState state, DrillRun run) {
         return displaced(state, run).entrySet().stream().findFirst().map(home -> {
             var name = Hierarchies.of(state, home.getKey()).name();
-            return Message.of(
-                    "{} is not back on {}. Next: ark switchover {} --to {}",
-                    name,
-                    home.getValue(),
-                    name,
-                    home.getValue());
+            return Message.of(MessageCode.NOT_BACK_AFTER_DRILL, name, home.getValue(), name, home.getValue());
         });
     }
 

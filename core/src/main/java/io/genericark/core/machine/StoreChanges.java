@@ -1,5 +1,8 @@
 package io.genericark.core.machine;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
+import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.rules.ClusterTransaction;
@@ -35,7 +38,7 @@ final class StoreChanges {
         }
         requireTwoNodes(tx);
         tx.reconfiguration = tx.reconfiguration.withStore(new StoreChange(c.id(), c.address(), new TreeSet<>()));
-        tx.info(tx.cluster, "both nodes look for the new store {}", c.address());
+        tx.say(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_CHOSEN, c.address()));
     }
 
     /** Both have to look for it, and to confirm that the earlier one does not vote any more. */
@@ -76,12 +79,10 @@ final class StoreChanges {
             tx.info(answer.node(), "{} has found the new store {}", answer.node(), pending.address());
         } else {
             tx.reconfiguration = tx.reconfiguration.withStore(null);
-            tx.warning(
+            tx.say(
+                    Severity.WARNING,
                     tx.cluster,
-                    "the store was not changed: {} cannot use {}: {}",
-                    answer.node(),
-                    pending.address(),
-                    answer.objection());
+                    Message.of(MessageCode.STORE_NOT_CHANGED, answer.node(), pending.address(), answer.objection()));
         }
     }
 

@@ -129,7 +129,7 @@ final class ActionOutcomes {
             return restored.warning();
         }
         return result.outcome() == ActionResult.Outcome.UNSUPPORTED && local.state() instanceof LocalState.In in
-                ? in.warning()
+                ? in.warning().text()
                 : "";
     }
 
@@ -158,7 +158,8 @@ final class ActionOutcomes {
         return switch (result.outcome()) {
             case OK -> local.in(step.now, next, result.warning());
             case CANCELLED -> local.idle();
-            case UNSUPPORTED -> local.stillDrifted(step.now, next, before.warning());
+            case UNSUPPORTED ->
+                local.stillDrifted(step.now, next, before.warning().text());
             case FAILED, NOT_STARTED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT ->
                 local.stillDrifted(step.now, next, before.reason() + "; recover: " + result.reason());
         };

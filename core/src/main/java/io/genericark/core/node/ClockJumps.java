@@ -19,7 +19,7 @@ final class ClockJumps {
     /** How often a frozen node asks, so that one lost datagram does not stop its services. */
     private static final int ATTEMPTS = 4;
 
-    private static final String ASKED = "a lease after a jump of the clock";
+    private static final String ASKED = "lease-after-clock-jump";
 
     private ClockJumps() {}
 

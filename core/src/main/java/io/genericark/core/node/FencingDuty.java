@@ -20,7 +20,7 @@ final class FencingDuty {
     /** After quorum has returned, the other nodes are probably about to return, too. */
     private static final long GRACE_NANOS = 10_000_000_000L;
 
-    private static final String WITHOUT_LEASE = "without a lease";
+    private static final String WITHOUT_LEASE = "without-lease";
 
     private FencingDuty() {}
 

@@ -1,10 +1,11 @@
 package io.genericark.core.node;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.resource.Action;
-import io.genericark.core.resource.FailedCheck;
-import io.genericark.core.resource.InconclusiveCheck;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,13 +57,20 @@ public record LocalResource(
     }
 
     /** What the operator should know about it; empty when there is nothing to say. */
-    public String note() {
+    public Message note() {
         if (!(state instanceof LocalState.In in)) {
-            return state.reason();
+            return state instanceof LocalState.Silent silent ? silent.message() : Message.of(state.reason());
         }
-        return in.warning().isEmpty() || deep.warning().isEmpty()
-                ? in.warning() + deep.warning()
-                : in.warning() + "; " + deep.warning();
+        var warning = in.warning();
+        if (deep.warning().isEmpty()) {
+            return warning;
+        }
+        if (warning.code() == null) {
+            return Message.of(warning.isEmpty() ? deep.warning() : warning + "; " + deep.warning());
+        }
+        var values = new ArrayList<>(warning.values()); // the last one is the reason
+        values.add(Message.of(values.removeLast() + "; " + deep.warning()));
+        return new Message(warning.template(), values, warning.code());
     }
 
     /** When the next action is due without another event. */
@@ -116,11 +124,11 @@ public record LocalResource(
     }
 
     LocalResource in(long now, long nextCheck, String warning) {
-        return in(now, nextCheck, warning, null, CheckStreak.NONE);
+        return in(now, nextCheck, Message.of(warning), null, CheckStreak.NONE);
     }
 
     private LocalResource in(
-            long now, long nextCheck, String warning, LocalState.@Nullable Drift drift, CheckStreak checks) {
+            long now, long nextCheck, Message warning, LocalState.@Nullable Drift drift, CheckStreak checks) {
         var since = state instanceof LocalState.In in ? in.sinceNanos() : now;
         return new LocalResource(
                 new LocalState.In(since, nextCheck, warning, drift), null, now, checks, attempts, deep);
@@ -131,14 +139,19 @@ public record LocalResource(
     }
 
     private String warning() {
-        return state instanceof LocalState.In in ? in.warning() : "";
+        return state instanceof LocalState.In in ? in.warning().text() : "";
     }
 
     /** In service with a recover pending. Until then the warning keeps what the last recover said about the same drift. */
     LocalResource drifted(long now, long nextCheck, String what) {
         var known = drift();
         var warning = known != null && known.what().equals(what) ? warning() : what;
-        return in(now, nextCheck, warning, new LocalState.Drift(what, LocalState.Repair.PENDING), CheckStreak.NONE);
+        return in(
+                now,
+                nextCheck,
+                Message.of(warning),
+                new LocalState.Drift(what, LocalState.Repair.PENDING),
+                CheckStreak.NONE);
     }
 
     /** With its next quickCheck due now. After a bad check the interval stays: it is the time that the policy gives a service to heal. */
@@ -163,29 +176,24 @@ public record LocalResource(
 
     /** In service with the same drift as before a recover. */
     LocalResource stillDrifted(long now, long nextCheck, String warning) {
-        return in(now, nextCheck, warning, drift(), CheckStreak.NONE);
+        return in(now, nextCheck, Message.of(warning), drift(), CheckStreak.NONE);
     }
 
     /** In service as before; the last check was inconclusive. */
     LocalResource couldNotTell(long now, long nextCheck, String why) {
-        return in(now, nextCheck, InconclusiveCheck.unknown(why), null, streak);
+        return in(now, nextCheck, Message.of(MessageCode.CHECK_INCONCLUSIVE, why), null, streak);
     }
 
     /** In service as before; the service did not answer the last check. */
     LocalResource unanswered(long now, long nextCheck, int enough, String why) {
         var checks = streak.withoutAnswer(sinceChecked(now));
-        var count = ", " + checks.unanswered() + " of " + enough + " in a row: ";
-        return in(now, nextCheck, InconclusiveCheck.unanswered(count + why), null, checks);
+        var note = Message.of(MessageCode.CHECK_UNANSWERED, checks.unanswered(), enough, why);
+        return in(now, nextCheck, note, null, checks);
     }
 
     LocalResource checkFailed(long now, long nextCheck, int enough, String why) {
         var checks = streak.withFailure(sinceChecked(now));
-        return in(
-                now,
-                nextCheck,
-                FailedCheck.note(", " + checks.failures() + " of " + enough + " in a row: " + why),
-                null,
-                checks);
+        return in(now, nextCheck, Message.of(MessageCode.CHECK_FAILED, checks.failures(), enough, why), null, checks);
     }
 
     long sinceChecked(long now) {

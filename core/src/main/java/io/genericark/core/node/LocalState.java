@@ -1,7 +1,8 @@
 package io.genericark.core.node;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.resource.Action;
-import io.genericark.core.resource.InconclusiveCheck;
 import org.jspecify.annotations.Nullable;
 
 /** What a node knows about one of its resources. */
@@ -44,7 +45,7 @@ public sealed interface LocalState {
     record In(
             long sinceNanos,
             long nextCheckNanos,
-            String warning,
+            Message warning,
             @Nullable Drift drift) implements LocalState {
         @Override
         public String reason() {
@@ -86,10 +87,13 @@ public sealed interface LocalState {
 
         @Override
         public String reason() {
-            return InconclusiveCheck.unanswered(
-                    stage == Stage.STAYS
-                            ? ", and no other node is left to try, so it stays here: " + why
-                            : ", " + times + " in a row: " + why);
+            return message().text();
+        }
+
+        Message message() {
+            return stage == Stage.STAYS
+                    ? Message.of(MessageCode.SILENT_SERVICE_STAYS, why)
+                    : Message.of(MessageCode.SERVICE_SILENT, times, why);
         }
     }
 

@@ -4,7 +4,7 @@ import io.genericark.core.Severity;
 
 /** Removes the resources of a node in good order while its lease runs out ({@link QuorumLoss#REMOVE}). If it is extended, they come back. */
 final class OrderlyRemoval {
-    private static final String BEGUN = "orderly removal";
+    private static final String BEGUN = "orderly-removal";
 
     private OrderlyRemoval() {}
 

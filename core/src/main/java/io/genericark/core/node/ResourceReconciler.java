@@ -1,5 +1,6 @@
 package io.genericark.core.node;
 
+import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -253,8 +254,8 @@ final class ResourceReconciler {
                     && (local.state() instanceof LocalState.Out
                             || local.state() instanceof LocalState.Restored
                             || local.state() instanceof LocalState.Adopted);
-            var note = !isNothingNew ? local.note() : state == known.state() ? known.note() : "";
-            var changed = state != known.state() || !note.equals(known.note());
+            var note = !isNothingNew ? local.note() : state == known.state() ? known.remark() : Message.of("");
+            var changed = state != known.state() || !note.text().equals(known.note());
             if (changed && !isGivenUp(step, tag, placement)) {
                 step.ask(new Command.Report(
                         step.self,

@@ -1,6 +1,7 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.PersistentMap;
@@ -236,10 +237,10 @@ public final class ClusterTransaction {
     }
 
     void status(Tag tag, NodeId node, ResourceState state, String note) {
-        status(tag, node, state, note, atMillis);
+        status(tag, node, state, has(Feature.MESSAGE_CODES) ? Message.of(note) : LegacyTexts.read(note), atMillis);
     }
 
-    void status(Tag tag, NodeId node, ResourceState state, String note, long sinceMillis) {
+    void status(Tag tag, NodeId node, ResourceState state, Message note, long sinceMillis) {
         states = states.with(
                 tag,
                 SortedMaps.with(

@@ -65,7 +65,8 @@ public final class Fences {
     public static boolean hasWrongTarget(ClusterState state, NodeId node) {
         var check = state.fencing() == null ? null : state.fencing().checks().get(node);
         return check != null
-                && check.problems().stream().anyMatch(problem -> problem.what().equals(FencingCheck.wrongTarget(node)));
+                && check.problems().stream()
+                        .anyMatch(problem -> problem.title().equals(FencingCheck.wrongTarget(node)));
     }
 
     /**

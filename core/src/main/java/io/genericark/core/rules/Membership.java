@@ -2,6 +2,7 @@ package io.genericark.core.rules;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -22,8 +23,6 @@ import java.util.TreeMap;
 public final class Membership {
     /** The version of the voters of a cluster in which no voter has changed. */
     static final long FORMED = 1;
-
-    private static final Message LAST_WILL = Message.of("its process ended, and its guard has released everything");
 
     private Membership() {}
 
@@ -75,7 +74,7 @@ public final class Membership {
 
     public static void beginLeave(ClusterTransaction tx, Command.BeginLeave leave) {
         var node = current(tx, leave.node(), leave.incarnation());
-        var why = Message.of("{} is stopping", leave.node());
+        var why = Message.of(MessageCode.NODE_STOPPING, leave.node());
         tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
         tx.say(Severity.INFO, leave.node(), why);
     }
@@ -102,12 +101,10 @@ public final class Membership {
                 s.targetIncarnation(),
                 s.number(),
                 Suspicion.Verdict.SUSPECTED);
-        tx.warning(
+        tx.say(
+                Severity.WARNING,
                 s.target(),
-                "{} is suspected by {}: no answer to heartbeats for {} ms",
-                s.target(),
-                s.author(),
-                tx.timing.promiseNanos() / 1_000_000);
+                Message.of(MessageCode.NODE_SUSPECTED, s.target(), s.author(), tx.timing.promiseNanos() / 1_000_000));
     }
 
     public static void clear(ClusterTransaction tx, Command.ClearSuspicion c) {
@@ -151,7 +148,7 @@ public final class Membership {
         }
         tx.released.add(c.node());
         if (node.presence().mayAct()) {
-            lose(tx, node, LAST_WILL);
+            lose(tx, node, Message.of(MessageCode.LAST_WILL));
         } else {
             tx.info(c.node(), "the guard of {} has released everything", c.node());
         }
@@ -160,7 +157,7 @@ public final class Membership {
 
     /** True when the node is lost by its last will. */
     static boolean hasLeftWill(ClusterNode node) {
-        return node.cause().text().equals(LAST_WILL.text());
+        return node.cause().is(MessageCode.LAST_WILL);
     }
 
     /** True when the last will of this node would end a wait: it counts as a member, or a hierarchy waits for its releases. */
@@ -283,7 +280,7 @@ public final class Membership {
         tx.forgetStatuses(node.id());
         tx.votersConfirmed.remove(node.id());
         tx.nodes.replaceAll((id, n) -> n.withoutWordsOf(node.id()));
-        tx.error(node.id(), "{} is lost: {}", node.id(), why);
+        tx.say(Severity.ERROR, node.id(), Message.of(MessageCode.NODE_LOST, node.id(), why));
     }
 
     public static void setMode(ClusterTransaction tx, Command.SetMode set) {
@@ -298,7 +295,7 @@ public final class Membership {
                     set.node());
         }
         tx.node(node.with(set.mode()));
-        tx.info(set.node(), "{} is now {}", set.node(), words(tx, set));
+        tx.say(Severity.INFO, set.node(), Message.of(MessageCode.NODE_MODE_CHANGED, set.node(), words(tx, set)));
         if (set.mode() == NodeMode.MAINTENANCE) {
             UnprotectedServices.tellQuorum(tx, set.node());
         }
@@ -326,7 +323,7 @@ public final class Membership {
         }
         for (var problem : withoutNotes(tx, node.problems())) {
             if (c.problems().stream().noneMatch(problem::isAbout)) {
-                tx.info(c.node(), "solved on {}: {}", c.node(), problem.what());
+                tx.info(c.node(), "solved on {}: {}", c.node(), problem.title());
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -11,8 +12,8 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.ReleaseProgress;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.CheckVerdict;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.resource.InconclusiveCheck;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
@@ -20,8 +21,6 @@ import io.genericark.core.state.Hierarchies;
 
 /** Reports of an owner about its hierarchy. Each names incarnation and epoch, and is ignored when they are no longer current. */
 public final class OwnerCommands {
-
-    private static final String GIVEN_UP = "{} of {} failed on {}: {}";
 
     private OwnerCommands() {}
 
@@ -34,10 +33,11 @@ public final class OwnerCommands {
         }
         var earlier = tx.state();
         var before = earlier.statusOf(c.tag(), c.node());
-        if (before.state() == c.state() && before.note().equals(c.note())) {
+        if (before.state() == c.state() && before.remark().equals(c.note())) {
             throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
         }
-        var isStillUnknown = InconclusiveCheck.isStill(before, c.note());
+        var isStillUnknown =
+                before.verdict().isInconclusive() && CheckVerdict.of(c.note()).isInconclusive();
         tx.status(c.tag(), c.node(), c.state(), c.note(), isStillUnknown ? before.sinceMillis() : tx.atMillis);
         tx.placement(hierarchy, p -> p.with(p.release().without(c.tag())));
         if (!isStillUnknown || before.state() != c.state()) {
@@ -50,6 +50,7 @@ public final class OwnerCommands {
     }
 
     private static void say(ClusterTransaction tx, Command.Report c) {
+
         var severity = switch (c.state()) {
             case OSF -> Severity.ERROR;
             case ISU, ILLSTATE -> Severity.WARNING;
@@ -112,7 +113,7 @@ public final class OwnerCommands {
         if (tx.placement(hierarchy).phase() != Phase.PLACED) {
             throw RejectedException.stale("{} is being released already", c.tag());
         }
-        var why = Message.of(GIVEN_UP, c.action().word(), c.tag(), c.node(), c.reason());
+        var why = Message.of(MessageCode.GIVEN_UP, c.action().word(), c.tag(), c.node(), c.reason());
         tx.status(c.tag(), c.node(), ResourceState.OSF, c.reason());
         tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
         tx.say(Severity.ERROR, c.tag(), why);
@@ -120,7 +121,7 @@ public final class OwnerCommands {
 
     /** True when a node has given a hierarchy up because of a quickCheck, by its entry in {@code Placement.failedOn}. */
     public static boolean isFailedCheck(Message why) {
-        return why.template().equals(GIVEN_UP) && why.values().getFirst().text().equals(Action.QUICK_CHECK.word());
+        return why.is(MessageCode.GIVEN_UP) && why.values().getFirst().equals(Message.of(Action.QUICK_CHECK.word()));
     }
 
     public static void released(ClusterTransaction tx, Command.Released c) {

@@ -1,6 +1,7 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.placement.Failover;
@@ -167,7 +168,7 @@ public final class PlacementScheduler {
     }
 
     private static void stopWith(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
-        var why = Message.of("{} is stopping", owner);
+        var why = Message.of(MessageCode.NODE_STOPPING, owner);
         if (Maintenance.includes(tx, hierarchy, owner)) {
             release(tx, hierarchy, owner, Maintenance.waiting(why, hierarchy, owner));
         } else {

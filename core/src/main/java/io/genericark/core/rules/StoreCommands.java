@@ -1,7 +1,10 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
+import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.state.ClusterStore;
@@ -35,7 +38,7 @@ public final class StoreCommands {
         tx.store = new ClusterStore(add.store(), add.timing(), null, 0, chosen == null ? null : chosen.address());
         tx.reconfiguration = tx.reconfiguration.withStore(null);
         VoterChanges.changed(tx);
-        tx.info(tx.cluster, "the store {} was added to the voters, version {}", tx.store.place(), tx.votersVersion);
+        tx.say(Severity.INFO, tx.cluster, Message.of(MessageCode.STORE_ADDED, tx.store.place(), tx.votersVersion));
     }
 
     public static void remove(ClusterTransaction tx, Command.RemoveStore remove) {

@@ -1,6 +1,7 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -80,7 +81,7 @@ public final class UnprotectedServices {
                 throw RejectedException.because("{} is still being removed on {}", hierarchy.name(), c.node());
             }
         }
-        var why = Message.of("{} is stopping, and its services keep running", c.node());
+        var why = Message.of(MessageCode.NODE_STOPPING_UNPROTECTED, c.node());
         tx.node(node.with(MembershipState.LEAVING, why, tx.atMillis));
         tx.say(Severity.INFO, c.node(), why);
         for (var hierarchy : owned) {

@@ -76,6 +76,8 @@ public enum Feature {
 
     /** The command that raises the level states its cause, and a new cluster announces no upgrade. */
     UPGRADE_CAUSE(7),
+    /** The log and its snapshots have the codes of messages, in place of the sentences that 0.3.0 recognizes. */
+    MESSAGE_CODES(7),
     ;
 
     private final int level;

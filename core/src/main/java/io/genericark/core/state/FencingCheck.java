@@ -1,6 +1,8 @@
 package io.genericark.core.state;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import java.util.List;
 
@@ -16,7 +18,7 @@ public record FencingCheck(long incarnation, List<Diagnostic> problems) {
     }
 
     /** What a node reports that has found the settings to name another machine than its own. */
-    public static String wrongTarget(NodeId node) {
-        return node + " is never shut down, because its fencing settings name another machine";
+    public static Message wrongTarget(NodeId node) {
+        return Message.of(MessageCode.WRONG_FENCING_TARGET, node);
     }
 }

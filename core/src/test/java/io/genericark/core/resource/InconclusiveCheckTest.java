@@ -3,6 +3,8 @@ package io.genericark.core.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
@@ -40,18 +42,22 @@ class InconclusiveCheckTest {
     }
 
     private CommandResult report(long atMillis, ResourceState to, String note) {
-        return apply(atMillis, new Command.Report(A, 1, state.epoch(), WEB, to, note));
+        return report(atMillis, to, Message.of(note));
+    }
+
+    private CommandResult report(long atMillis, ResourceState to, Message note) {
+        return apply(atMillis, new Command.Report(A, 1, state.epoch(), WEB, to, note, 0));
     }
 
     @Test
     void nothingIsKnownSinceTheFirstCheckThatShowedNothingWhateverItsWords() {
-        assertThat(report(2_000, ResourceState.ISU, InconclusiveCheck.unknown("throttled, request 1"))
+        assertThat(report(2_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled, request 1"))
                         .events())
                 .hasSize(1);
-        assertThat(report(3_000, ResourceState.ISU, InconclusiveCheck.unknown("throttled, request 2"))
+        assertThat(report(3_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled, request 2"))
                         .events())
                 .isEmpty();
-        assertThat(report(4_000, ResourceState.ISU, InconclusiveCheck.unanswered(", 1 of 3 in a row: read timed out"))
+        assertThat(report(4_000, ResourceState.ISU, Message.of(MessageCode.CHECK_UNANSWERED, 1, 3, "read timed out"))
                         .events())
                 .isEmpty();
 
@@ -62,9 +68,9 @@ class InconclusiveCheckTest {
 
     @Test
     void aChangeOfTheStateIsAnEventAndNothingIsKnownSinceTheFirstCheck() {
-        report(2_000, ResourceState.ISU, InconclusiveCheck.unanswered(", 2 of 3 in a row: read timed out"));
+        report(2_000, ResourceState.ISU, Message.of(MessageCode.CHECK_UNANSWERED, 2, 3, "read timed out"));
 
-        var stays = report(3_000, ResourceState.ILLSTATE, InconclusiveCheck.unanswered(", 3 in a row: read timed out"));
+        var stays = report(3_000, ResourceState.ILLSTATE, Message.of(MessageCode.SERVICE_SILENT, 3, "read timed out"));
 
         assertThat(stays.events())
                 .extracting(ClusterEvent::text)
@@ -75,13 +81,13 @@ class InconclusiveCheckTest {
     @Test
     void anotherWarningBeginsAnew() {
         report(2_000, ResourceState.ISU, "a replica lags behind");
-        assertThat(report(3_000, ResourceState.ISU, InconclusiveCheck.unknown("throttled"))
+        assertThat(report(3_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"))
                         .events())
                 .hasSize(1);
         assertThat(state.statusOf(WEB, A).sinceMillis()).isEqualTo(3_000);
 
         report(4_000, ResourceState.ISP, "");
-        report(5_000, ResourceState.ISU, InconclusiveCheck.unknown("throttled"));
+        report(5_000, ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"));
         assertThat(state.statusOf(WEB, A).sinceMillis()).isEqualTo(5_000);
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.admin;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -23,8 +24,6 @@ import java.util.stream.Collectors;
  */
 public record DisruptionBudget(ClusterState state, NodeReport report) {
     private static final long NOT_PLANNED = Long.MAX_VALUE;
-    private static final String MODE_EVENT = "{} is now {}";
-    private static final String STOP_EVENT = "{} is stopping";
 
     /** The answer about one node. */
     public sealed interface Answer {}
@@ -120,15 +119,17 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
     /** The index at which the log first knew that the node would be stopped; 0 when the event is no longer kept. */
     private long plannedAt(ClusterNode node) {
         if (node.mode() == NodeMode.MAINTENANCE) {
-            return latest(node, MODE_EVENT);
+            return latest(node, MessageCode.NODE_MODE_CHANGED);
         }
-        return node.presence() == MembershipState.LEAVING ? latest(node, STOP_EVENT) : NOT_PLANNED;
+        return node.presence() == MembershipState.LEAVING
+                ? latest(node, MessageCode.NODE_STOPPING, MessageCode.NODE_STOPPING_UNPROTECTED)
+                : NOT_PLANNED;
     }
 
-    private long latest(ClusterNode node, String template) {
+    private long latest(ClusterNode node, MessageCode... codes) {
         return state.events().stream()
                 .filter(event -> event.subject().equals(node.id().value())
-                        && event.message().template().startsWith(template))
+                        && event.message().is(codes))
                 .mapToLong(ClusterEvent::index)
                 .max()
                 .orElse(0);

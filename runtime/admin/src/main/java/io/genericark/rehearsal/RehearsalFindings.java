@@ -1,6 +1,8 @@
 package io.genericark.rehearsal;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,7 +16,7 @@ public record RehearsalFindings(List<String> plan, List<Diagnostic> problems, Li
     public static final RehearsalFindings NONE = new RehearsalFindings(List.of(), List.of(), List.of());
 
     /** Among {@code unchecked} when the kit could not make its plan. */
-    public static final String PLAN = "its plan";
+    public static final Message PLAN = Message.of(MessageCode.PLAN_NOT_REHEARSED);
 
     public RehearsalFindings {
         plan = List.copyOf(plan);

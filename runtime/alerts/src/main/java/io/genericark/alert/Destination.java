@@ -3,6 +3,8 @@ package io.genericark.alert;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.genericark.api.KitException;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.Severity;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kitclient.secrets.SecretParameters;
@@ -34,17 +36,13 @@ public record Destination(
         Config settings) {
     static final String TEST_INTERVAL = "test-interval";
 
-    private static final String UNREACHED = "alerts do not reach ";
-
     public Destination {
         kinds = Set.copyOf(kinds);
     }
 
     /** It need not be told that it could not be reached. */
     public boolean wants(Alert alert) {
-        return alert.severity().compareTo(severity) >= 0
-                && (kinds.isEmpty() || kinds.contains(alert.kind()))
-                && !alert.what().endsWith(unreached());
+        return alert.severity().compareTo(severity) >= 0 && (kinds.isEmpty() || kinds.contains(alert.kind()));
     }
 
     public boolean isTested() {
@@ -52,8 +50,8 @@ public record Destination(
     }
 
     /** The problem that it cannot be reached. */
-    public String unreached() {
-        return UNREACHED + name;
+    public Message unreached() {
+        return Message.of(MessageCode.DESTINATION_UNREACHED, name);
     }
 
     /** Whom it reaches, without what may be secret in it. */

@@ -63,7 +63,11 @@ public final class ArkNode implements AutoCloseable {
         var clocks = new MachineClocks();
         var replicatedState = new ReplicatedState();
         upgrade = new UpgradeProgress(settings.self(), replicatedState::state, versions);
-        var log = new ConsensusLog(settings.self().value(), clocks, upgrade::refusal);
+        var log = new ConsensusLog(
+                settings.self().value(),
+                clocks,
+                upgrade::refusal,
+                () -> replicatedState.state().formatLevel());
         turn = new RebootTurn(settings.self(), log, this::snapshot, clocks::bootNanos);
         node = new NodeContext(settings, clocks, replicatedState, log);
     }

@@ -23,7 +23,7 @@ public final class EventText {
     public String line(ClusterEvent event) {
         var mark = event.severity() == Severity.INFO ? "  " : "! ";
         var before = times.format(Instant.ofEpochMilli(event.atMillis())) + "  "
-                + number(MessageCatalogue.numberOf(event.text())) + mark;
+                + number(MessageCatalogue.numberOf(event.message())) + mark;
         return before
                 + page.painted(
                         tone(event.severity()),

@@ -59,7 +59,7 @@ public final class RehearsalText {
     }
 
     private static Message note(RehearsalView.Takeover takeover) {
-        if (!takeover.reason().template().isEmpty()) {
+        if (!takeover.reason().isEmpty()) {
             return takeover.reason();
         }
         var changes = takeover.resources().stream()

@@ -2,17 +2,15 @@ package io.genericark.shell.ui;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.history.Operation;
 import io.genericark.shell.view.OperationRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The steps of an operation, each with the time that led to it. */
 record Timeline(OperationRow operation, long totalMillis, List<Bar> bars) {
-    private static final Pattern SUSPECTED = Pattern.compile(".*: no answer to heartbeats for ([0-9]{1,9}) ms");
-
     /** @param isWait for the time before the cluster knew that it had to act */
     record Bar(Message text, long fromMillis, long millis, boolean isWait) {}
 
@@ -40,12 +38,12 @@ record Timeline(OperationRow operation, long totalMillis, List<Bar> bars) {
 
     /** The first step is a suspicion, but clients have waited since the first missed heartbeat. */
     private static Optional<Bar> silence(ClusterEvent first) {
-        var suspicion = SUSPECTED.matcher(first.text());
-        return suspicion.matches()
+
+        return first.message().is(MessageCode.NODE_SUSPECTED)
                 ? Optional.of(new Bar(
                         Message.of("{} misses its heartbeats", first.subject()),
                         0,
-                        Long.parseLong(String.valueOf(suspicion.group(1))),
+                        Long.parseLong(first.message().values().getLast().text()),
                         true))
                 : Optional.empty();
     }

@@ -29,7 +29,7 @@ final class VipObserver {
 
     private record Observation(long atMillis, Message problem, List<VipDiagram.Row> paths) {
         boolean isEmpty() {
-            return paths.isEmpty() && problem.template().isEmpty();
+            return paths.isEmpty() && problem.isEmpty();
         }
     }
 

@@ -20,7 +20,7 @@ public record EventRow(
                 event.subject(),
                 event.message(),
                 event.by(),
-                MessageCatalogue.numberOf(event.text()));
+                MessageCatalogue.numberOf(event.message()));
     }
 
     /** Writes each event of a document as its row. */

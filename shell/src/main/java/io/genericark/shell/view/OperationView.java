@@ -56,7 +56,7 @@ public record OperationView(OperationRow operation, List<Step> steps, int stepsL
                 event.subject(),
                 event.message(),
                 event.by(),
-                MessageCatalogue.numberOf(event.text()));
+                MessageCatalogue.numberOf(event.message()));
     }
 
     /** Each step has the time of the node that made it. The order is that of the log, so a time that goes back shows a wrong clock. */

@@ -24,12 +24,12 @@ public record ProblemRow(Severity severity, String subject, Message text, Messag
     /** Its number in the message catalogue; empty if it has none. */
     @JsonProperty
     public String number() {
-        return MessageCatalogue.numberOf(text.text());
+        return MessageCatalogue.numberOf(text);
     }
 
     /** What is wrong, why, and what to do next. */
     public Message message() {
-        return next.template().isEmpty() ? text : advised(text, next);
+        return next.isEmpty() ? text : advised(text, next);
     }
 
     /** A kit's reason may have advice of its own, which comes first. */

@@ -9,8 +9,9 @@ import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.CheckVerdict;
 import io.genericark.core.resource.Hierarchy;
-import io.genericark.core.resource.InconclusiveCheck;
+import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
@@ -107,8 +108,7 @@ public sealed interface Progress {
                         .computeIfAbsent(why, _ -> new ArrayList<>())
                         .add(node));
         var reasons = new ArrayList<Message>();
-        if (nodesByReason.keySet().stream()
-                .noneMatch(why -> placement.cause().text().contains(why.text()))) {
+        if (placement.cause().parts().noneMatch(nodesByReason::containsKey)) {
             reasons.add(placement.cause());
         }
         nodesByReason.forEach((why, nodes) -> reasons.add(Message.of("{}: {}", Names.of(nodes), why)));
@@ -145,11 +145,10 @@ public sealed interface Progress {
         }
         var done = Message.of("{} is in service on {}", tag, owner);
         for (var member : members) {
-            var note = owner == null
-                    ? ""
-                    : snapshot.state().statusOf(member, owner).note();
-            if (InconclusiveCheck.isUnknown(note)) {
-                return new Done(Message.of("{}\nwarning: no check has confirmed {}: {}", done, member, note));
+            var status = owner == null ? ResourceStatus.OUT : snapshot.state().statusOf(member, owner);
+            if (status.verdict() == CheckVerdict.UNKNOWN) {
+                return new Done(
+                        Message.of("{}\nwarning: no check has confirmed {}: {}", done, member, status.remark()));
             }
         }
         return new Done(done);

@@ -2,7 +2,7 @@ package io.genericark.shell.view;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
-import io.genericark.core.Severity;
+import io.genericark.core.MessageCode;
 
 /** The progress of a change of the store. */
 public final class StoreChangeView {
@@ -20,14 +20,15 @@ public final class StoreChangeView {
                             : Message.of("both nodes look for {}", chosen.address()));
         }
         var dropped = state.events().reversed().stream()
-                .filter(event -> event.text().contains("the store"))
+                .filter(event -> event.message()
+                        .is(MessageCode.STORE_CHOSEN, MessageCode.STORE_NOT_CHANGED, MessageCode.STORE_ADDED))
                 .findFirst()
-                .filter(event -> event.severity() == Severity.WARNING)
-                .map(ClusterEvent::text);
+                .map(ClusterEvent::message)
+                .filter(message -> message.is(MessageCode.STORE_NOT_CHANGED));
         if (dropped.isPresent() || voting == null) {
             return new Progress.Failed(Message.of(
                     "{}. Next: ark events",
-                    dropped.orElse("the store was not added: another command has undone this")));
+                    dropped.orElse(Message.of("the store was not added: another command has undone this"))));
         }
         return state.votersConfirmed().containsAll(state.nodes().keySet())
                 ? new Progress.Done(Message.of("the store {} votes", voting.place()))

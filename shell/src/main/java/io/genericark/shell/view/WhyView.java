@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Why a resource or node is as it is.
@@ -221,8 +222,16 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
                         Objects.requireNonNull(snapshot.state().nodes().get(id)))
                 .ifPresent(problem -> facts.add(problem.message()));
         var part = id.value();
-        var events = events(snapshot, e -> e.subject().equals(part) || e.text().contains(part));
+        var events = events(snapshot, e -> e.subject().equals(part) || names(e.message(), id));
         return new WhyView(part, answer(snapshot, row), facts, events);
+    }
+
+    /** A value may be a list of nodes, or the words of a kit. */
+    private static boolean names(Message message, NodeId node) {
+        var name = Pattern.compile("(?<![\\w.-])" + Pattern.quote(node.value()) + "(?![.]?[\\w-])");
+        return message.parts()
+                .anyMatch(part ->
+                        part.values().isEmpty() && name.matcher(part.text()).find());
     }
 
     private static Message answer(ClusterSnapshot snapshot, NodeRow row) {

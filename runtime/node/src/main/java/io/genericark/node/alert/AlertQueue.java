@@ -153,7 +153,7 @@ final class AlertQueue {
 
         /** What the destination has got after this; the notice is in it unless it has to wait. */
         DeliveryProgress take(Notice notice, DeliveryProgress known) throws IOException {
-            if (!destination.wants(notice.alert())) {
+            if (!notice.isFor(destination)) {
                 return known.with(notice.id());
             }
             if (ended.contains(notice.id()) || notice.dueMillis() > now) {

@@ -84,7 +84,10 @@ final class ProblemNotices {
     private static Notice beginning(NoticeId id, Problem problem, long atMillis, long dueMillis) {
         var kind = isLoss(problem) ? AlertKind.LOST_NODE : AlertKind.WARNING;
         return Notice.beginning(
-                id, Alert.begun(id.toString(), kind, problem.subject(), problem.diagnostic(), atMillis), dueMillis);
+                        id,
+                        Alert.begun(id.toString(), kind, problem.subject(), problem.diagnostic(), atMillis),
+                        dueMillis)
+                .concerning(problem);
     }
 
     private void over(Lasting known, ClusterState state, long atMillis, long now) {
@@ -97,11 +100,12 @@ final class ProblemNotices {
         var begun = known.begin().alert();
         var text = ending(problem, state, Span.text(begun.atMillis(), atMillis));
         var end = new Notice(
-                NoticeId.of(state.index(), "end " + problem.key()),
-                Alert.ended(begun.id(), begun.kind(), begun.subject(), text, begun.atMillis(), atMillis),
-                known.begin().id(),
-                isLoss(problem) ? Notice.For.ALL : Notice.For.THOSE_WHO_KNOW,
-                isLoss(problem) ? now : now + Incidents.WARNING_MILLIS);
+                        NoticeId.of(state.index(), "end " + problem.key()),
+                        Alert.ended(begun.id(), begun.kind(), begun.subject(), text, begun.atMillis(), atMillis),
+                        known.begin().id(),
+                        isLoss(problem) ? Notice.For.ALL : Notice.For.THOSE_WHO_KNOW,
+                        isLoss(problem) ? now : now + Incidents.WARNING_MILLIS)
+                .concerning(problem);
         notices.put(end.id(), end);
         lasting.put(problem.key(), new Lasting(problem, known.begin(), end));
     }

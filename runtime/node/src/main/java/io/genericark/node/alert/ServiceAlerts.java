@@ -4,7 +4,7 @@ import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.drill.Drills;
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes operations of services as alerts. Pure. */
 final class ServiceAlerts {
-    /** Between a reason and what was decided because of it. */
-    private static final String AND_MORE = "{}; ";
 
     private ServiceAlerts() {}
 
@@ -101,28 +99,24 @@ final class ServiceAlerts {
 
     /** The first failure; of a lost node, that it is lost. */
     private static String cause(Operation operation, ClusterState state) {
-        var lost = operation.route().from() + " is lost";
+
         var first = operation.steps().kept().stream()
                 .filter(event -> event.severity() == Severity.ERROR)
-                .map(ClusterEvent::text)
+                .map(ClusterEvent::message)
                 .findFirst()
-                .orElse(reason(placement(operation, state).cause()));
-        var cause = first.startsWith(lost) ? lost : first;
+                .orElse(placement(operation, state).cause().firstClause());
+        var cause = first.is(MessageCode.NODE_LOST) ? first.values().getFirst() + " is lost" : first.text();
         return Drills.isActor(operation.by()) ? cause + " (" + operation.by() + ")" : cause;
     }
 
     private static String obstacle(Operation operation, ClusterState state) {
         var placement = placement(operation, state);
         return placement.failedOn().isEmpty()
-                ? reason(placement.cause())
+                ? placement.cause().firstClause().text()
                 : placement.failedOn().entrySet().stream()
                         .map(failed ->
                                 failed.getKey() + ": " + failed.getValue().text())
                         .collect(Collectors.joining("; "));
-    }
-
-    private static String reason(Message cause) {
-        return cause.template().startsWith(AND_MORE) ? cause.values().getFirst().text() : cause.text();
     }
 
     private static String next(Operation operation, ClusterState state) {

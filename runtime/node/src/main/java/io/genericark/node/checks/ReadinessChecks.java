@@ -3,6 +3,7 @@ package io.genericark.node.checks;
 import io.genericark.admin.AdminReply.Examination;
 import io.genericark.api.Preflight;
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
@@ -84,7 +85,7 @@ record ReadinessChecks(NodeId self, CheckPort outside, Supplier<Optional<Diagnos
                                     Diagnostic.warning(finding.what(), finding.why(), finding.next())))
                             .toList());
         }
-        var what = action == KitAction.PLAN ? RehearsalFindings.PLAN : "its preflight";
+        var what = action == KitAction.PLAN ? RehearsalFindings.PLAN : Message.of("its preflight");
         var why = KitDiagnostics.cut(finished.reason());
         return KitAnswers.isRefusal(finished.outcome())
                 ? new RehearsalFindings(

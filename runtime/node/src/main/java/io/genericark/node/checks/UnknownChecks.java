@@ -3,7 +3,7 @@ package io.genericark.node.checks;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.core.resource.InconclusiveCheck;
+import io.genericark.core.resource.CheckVerdict;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
@@ -41,7 +41,7 @@ final class UnknownChecks {
         var problems = new ArrayList<Diagnostic>();
         for (var resource : state.resources().values()) {
             var status = state.statusOf(resource.tag(), self);
-            if (InconclusiveCheck.isUnknown(status.note()) && isChecked(state, resource)) {
+            if (status.verdict() == CheckVerdict.UNKNOWN && isChecked(state, resource)) {
                 var known = streaks.get(resource.tag());
                 var streak = known != null && known.beganMillis() == status.sinceMillis()
                         ? known

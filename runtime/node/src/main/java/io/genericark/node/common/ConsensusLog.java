@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +41,7 @@ public final class ConsensusLog implements Ports.Log, AutoCloseable {
     private final String self;
     private final Ports.Clocks clocks;
     private final Function<Command, Optional<Message>> refusal;
+    private final IntSupplier formatLevel;
     private final Map<Class<?>, Diagnostic> tooLong = new ConcurrentHashMap<>();
     private volatile @Nullable RatisConsensus consensus;
     private volatile UnaryOperator<byte[]> answers = question -> {
@@ -48,10 +50,12 @@ public final class ConsensusLog implements Ports.Log, AutoCloseable {
     private boolean closed;
 
     /** @param refusal why a command must not be written to the log now; empty when it may */
-    public ConsensusLog(String self, Ports.Clocks clocks, Function<Command, Optional<Message>> refusal) {
+    public ConsensusLog(
+            String self, Ports.Clocks clocks, Function<Command, Optional<Message>> refusal, IntSupplier formatLevel) {
         this.self = self;
         this.clocks = clocks;
         this.refusal = refusal;
+        this.formatLevel = formatLevel;
     }
 
     /** From now on there is a log; closed together with this. */
@@ -134,7 +138,7 @@ public final class ConsensusLog implements Ports.Log, AutoCloseable {
             return CompletableFuture.completedFuture(
                     new SubmitResult.Refused(0, new Rejection(Rejection.Kind.REFUSED, refused.get())));
         }
-        var bytes = Codec.encode(new Submission(command, by, clocks.wallMillis()));
+        var bytes = Codec.encode(new Submission(command, by, clocks.wallMillis()), formatLevel.getAsInt());
         return log.submit(bytes, giveUpAfter).thenApply(Codec::decodeOutcome);
     }
 

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Recent notices of the guard, for {@code NodeProblems}. Notices that differ only in durations are one problem, which ends an hour after the
+ * Recent notices of the guard, for {@code NodeProblems}. Notices that differ only in numbers are one problem, which ends an hour after the
  * last of them. Thread-safe.
  */
 final class GuardNotices {
     private static final long SHOWN_NANOS = 3_600_000_000_000L;
-    private static final Pattern DURATION = Pattern.compile("\\b[0-9]+ ms\\b");
+    private static final Pattern NUMBER = Pattern.compile("(?<!\\S)[0-9]+(?!\\S)");
 
     private record Heard(Diagnostic last, int times, long atNanos, Instant at) {
         Diagnostic problem() {
@@ -23,7 +23,7 @@ final class GuardNotices {
                     (times == 1 ? "at " : times + " times, last at ") + at + "; this problem ends an hour after that";
             return new Diagnostic(
                     last.severity(),
-                    last.what(),
+                    last.title(),
                     last.why().isEmpty() ? when : last.why() + " (" + when + ")",
                     last.next());
         }
@@ -38,7 +38,7 @@ final class GuardNotices {
 
     synchronized void add(Diagnostic notice) {
         forgetOld();
-        var subject = DURATION.matcher(notice.text()).replaceAll("");
+        var subject = NUMBER.matcher(notice.text()).replaceAll("");
         var before = heard.remove(subject);
         var at = Instant.ofEpochMilli(clocks.wallMillis()).truncatedTo(ChronoUnit.SECONDS);
         heard.put(subject, new Heard(notice, before == null ? 1 : before.times() + 1, clocks.bootNanos(), at));

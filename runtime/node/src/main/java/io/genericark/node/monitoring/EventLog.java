@@ -113,7 +113,7 @@ public final class EventLog {
     }
 
     private static String text(ClusterEvent event, long now) {
-        var number = MessageCatalogue.numberOf(event.text());
+        var number = MessageCatalogue.numberOf(event.message());
         return (number.isEmpty() ? "#" : number + " #") + event.index() + " " + event.text()
                 + (event.by().isEmpty() ? "" : " (by " + event.by() + ")")
                 + (now - event.atMillis() > LATE_MILLIS

@@ -113,7 +113,7 @@ final class NodeReports {
                 local.state() instanceof LocalState.In in ? millisSince(in.sinceNanos()) : NEVER,
                 millisSince(local.checkedNanos()),
                 local.failures(),
-                local.note());
+                local.note().text());
     }
 
     private NodeReport.PeerReport peer(NodeId id) {

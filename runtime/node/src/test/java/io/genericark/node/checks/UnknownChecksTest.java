@@ -3,6 +3,8 @@ package io.genericark.node.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -10,7 +12,6 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
-import io.genericark.core.resource.InconclusiveCheck;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
@@ -40,9 +41,9 @@ class UnknownChecksTest {
 
     @Test
     void checksThatStayUnknownAreAnErrorUntilOneIsConclusive() {
-        report(ResourceState.ISU, InconclusiveCheck.unknown("request 1"));
+        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "request 1"));
         assertThat(after(Duration.ZERO)).isEmpty();
-        report(ResourceState.ISU, InconclusiveCheck.unknown("request 2"));
+        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "request 2"));
         assertThat(after(UnknownChecks.TOO_LONG.minusSeconds(1))).isEmpty();
 
         assertThat(after(Duration.ofSeconds(1))).singleElement().satisfies(problem -> {
@@ -51,23 +52,23 @@ class UnknownChecksTest {
                     .contains("web is not monitored", "ark kit run shop.js quickCheck --resource web");
         });
 
-        report(ResourceState.ISP, "");
+        report(ResourceState.ISP, Message.of(""));
         assertThat(after(Duration.ZERO)).isEmpty();
     }
 
     @Test
     void aHealthyCheckInBetweenStartsTheTimeAgainEvenIfItWasNotSeen() {
-        report(ResourceState.ISU, InconclusiveCheck.unknown("throttled"));
+        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"));
         assertThat(after(Duration.ZERO)).isEmpty();
-        report(ResourceState.ISP, "");
-        report(ResourceState.ISU, InconclusiveCheck.unknown("throttled"));
+        report(ResourceState.ISP, Message.of(""));
+        report(ResourceState.ISU, Message.of(MessageCode.CHECK_INCONCLUSIVE, "throttled"));
 
         assertThat(after(UnknownChecks.TOO_LONG)).isEmpty();
     }
 
     @Test
     void anotherWarningIsNoError() {
-        report(ResourceState.ISU, "disk 90 %");
+        report(ResourceState.ISU, Message.of("disk 90 %"));
         assertThat(after(Duration.ZERO)).isEmpty();
         assertThat(after(UnknownChecks.TOO_LONG)).isEmpty();
     }
@@ -77,8 +78,8 @@ class UnknownChecksTest {
         return checks.problems(state);
     }
 
-    private void report(ResourceState to, String note) {
-        apply(new Command.Report(A, 1, state.epoch(), WEB, to, note));
+    private void report(ResourceState to, Message note) {
+        apply(new Command.Report(A, 1, state.epoch(), WEB, to, note, 0));
     }
 
     private void apply(Command command) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.FreePort;
+import io.genericark.codec.FormatLevels;
 import io.genericark.codec.SubmitResult;
 import io.genericark.consensus.ConsensusListener;
 import io.genericark.consensus.ConsensusSettings;
@@ -42,7 +43,8 @@ class ConsensusLogTest {
     @Test
     void whatIsTooLongForTheLogIsSaidAndTheNodeGoesOn() throws Exception {
         var failures = new ArrayList<String>();
-        try (var log = new ConsensusLog(A.value(), new MachineClocks(), command -> Optional.empty())) {
+        try (var log = new ConsensusLog(
+                A.value(), new MachineClocks(), command -> Optional.empty(), () -> FormatLevels.NEWEST)) {
             log.begin(RatisConsensus.start(settings(), new ReplicatedState(), new ConsensusListener() {
                 @Override
                 public void leaderChanged(PeerId leader) {}

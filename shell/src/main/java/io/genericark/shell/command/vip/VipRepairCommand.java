@@ -108,7 +108,7 @@ final class VipRepairCommand implements Callable<Integer> {
     private RehearsedResource observe(NodeRehearsals rehearsals, NodeId owner) {
         var found = rehearsals.run(owner, new TreeSet<>(Set.of(tag))).stream().findFirst();
         var unplanned = found.flatMap(result -> result.unchecked().stream()
-                .filter(each -> each.what().equals(RehearsalFindings.PLAN))
+                .filter(each -> each.title().equals(RehearsalFindings.PLAN))
                 .findFirst());
         if (found.isEmpty() || unplanned.isPresent()) {
             throw new CommandFailure(

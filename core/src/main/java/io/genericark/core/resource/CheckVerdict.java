@@ -1,0 +1,33 @@
+package io.genericark.core.resource;
+
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
+
+/** What the note of a resource says about its last quickCheck. */
+public enum CheckVerdict {
+    /** The check found nothing wrong, or the note is about something else. */
+    NONE,
+    /** It found the resource out of service, but not yet often enough to act. */
+    FAILED,
+    /** The service did not answer. */
+    UNANSWERED,
+    /** The check could not be made. */
+    UNKNOWN;
+
+    public static CheckVerdict of(Message note) {
+        if (note.is(MessageCode.CHECK_UNANSWERED, MessageCode.SERVICE_SILENT, MessageCode.SILENT_SERVICE_STAYS)) {
+            return UNANSWERED;
+        }
+        return note.is(MessageCode.CHECK_FAILED) ? FAILED : note.is(MessageCode.CHECK_INCONCLUSIVE) ? UNKNOWN : NONE;
+    }
+
+    /** The check did not show whether the resource is in service. */
+    public boolean isInconclusive() {
+        return this == UNANSWERED || this == UNKNOWN;
+    }
+
+    /** Such checks in a row lead to a recovery. */
+    public boolean isFailure() {
+        return this == FAILED || this == UNANSWERED;
+    }
+}

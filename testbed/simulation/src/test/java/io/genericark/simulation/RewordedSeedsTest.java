@@ -1,0 +1,45 @@
+package io.genericark.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.Safeguard;
+import io.genericark.testing.RewordedCore;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("ci")
+class RewordedSeedsTest {
+    private static final int SEEDS = Integer.getInteger("ark.seeds", 200);
+
+    /** Every command in the log of a seed, and the state at its end. */
+    static final class Decisions implements Function<Long, List<String>> {
+        @Override
+        public List<String> apply(Long seed) {
+            var world = new World(Plan.of(seed), Safeguard.ALL, Trace.none());
+            world.run();
+            return Stream.concat(world.log.entries().stream(), Stream.of(world.log.newest()))
+                    .map(Object::toString)
+                    .toList();
+        }
+    }
+
+    @Test
+    void everySeedDecidesAsBeforeWhenEveryMessageIsReworded() throws ReflectiveOperationException {
+        var reworded = new RewordedCore().copyOf(Decisions.class);
+        var kinds = List.of(0L, StorePlan.FIRST_SEED, CombinedPlan.FIRST_SEED, ReplicatedDatabase.FIRST_SEED);
+
+        for (var i = 0; i < SEEDS; i++) {
+            var seed = kinds.get(i % kinds.size()) + i / kinds.size();
+            var before = new Decisions().apply(seed);
+            var after = reworded.apply(seed);
+
+            assertThat(after).as("seed %d has other words", seed).isNotEqualTo(before);
+            assertThat(after.stream().map(RewordedCore::plain))
+                    .as("seed %d", seed)
+                    .containsExactlyElementsOf(before);
+        }
+    }
+}
