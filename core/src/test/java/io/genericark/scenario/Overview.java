@@ -1,7 +1,7 @@
 package io.genericark.scenario;
 
 import io.genericark.core.Tag;
-import io.genericark.core.node.StoreStatus;
+import io.genericark.core.node.lease.StoreStatus;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;

@@ -200,7 +200,7 @@ class ArchitectureTest {
                 }
             }
         }
-        assertThat(naming).contains(ROOT + "process.Linux").allMatch(ArchitectureTest::isBoundToASystem);
+        assertThat(naming).contains(ROOT + "process.linux.Linux").allMatch(ArchitectureTest::isBoundToASystem);
     }
 
     private static boolean isBoundToASystem(String name) {

@@ -9,8 +9,8 @@ import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
-import io.genericark.process.ControlGroups;
 import io.genericark.process.Signals.Signal;
+import io.genericark.process.linux.ControlGroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.genericark.testbed;
 
 import io.genericark.core.NodeId;
-import io.genericark.process.ControlGroups;
+import io.genericark.process.linux.ControlGroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

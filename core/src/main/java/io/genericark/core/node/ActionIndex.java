@@ -13,7 +13,7 @@ public record ActionIndex(PersistentMap<Long, Tag> running, Timetable<Tag> due) 
     static final ActionIndex EMPTY = new ActionIndex(PersistentMap.<Long, Tag>empty(), Timetable.<Tag>empty());
 
     /** The index for the resources as they are at the end of this step. */
-    static ActionIndex after(NodeStep step) {
+    public static ActionIndex after(NodeStep step) {
         var index = step.before.actions();
         for (var tag : step.changedLocals()) {
             index = index.with(tag, step.before.local(tag), step.local(tag));

@@ -10,11 +10,11 @@ package io.genericark.core.node;
 public record CheckStreak(int failures, int unanswered, long silentNanos) {
     static final CheckStreak NONE = new CheckStreak(0, 0, 0);
 
-    CheckStreak withFailure(long afterNanos) {
+    public CheckStreak withFailure(long afterNanos) {
         return new CheckStreak(failures + 1, 0, silentNanos + afterNanos);
     }
 
-    CheckStreak withoutAnswer(long afterNanos) {
+    public CheckStreak withoutAnswer(long afterNanos) {
         return new CheckStreak(failures, unanswered + 1, silentNanos + afterNanos);
     }
 }

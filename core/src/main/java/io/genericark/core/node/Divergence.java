@@ -34,7 +34,7 @@ public record Divergence(SortedMap<NodeId, Peer> peers) {
     }
 
     /** True for a message of such a peer. What it acknowledges, refuses or reports is about another history. */
-    static boolean silences(NodeStep step, NodeEvent event) {
+    public static boolean silences(NodeStep step, NodeEvent event) {
         var peers = step.divergence.peers();
         if (peers.isEmpty() || !step.keeps(Safeguard.DIVERGED_PEER_HAS_NO_VOTE)) {
             return false;
@@ -45,11 +45,11 @@ public record Divergence(SortedMap<NodeId, Peer> peers) {
                 || (event instanceof NodeEvent.LastWillReceived will && peers.containsKey(will.from()));
     }
 
-    static void agrees(NodeStep step, NodeId peer) {
+    public static void agrees(NodeStep step, NodeId peer) {
         step.divergence = new Divergence(SortedMaps.without(step.divergence.peers(), peer));
     }
 
-    static void diverges(NodeStep step, NodeEvent.HistoryDiverges e) {
+    public static void diverges(NodeStep step, NodeEvent.HistoryDiverges e) {
         var yields = e.acts()
                 && (step.activity == Activity.UNPROTECTED || (step.activity == Activity.HOLDING && e.isPreferred()));
         if (yields && step.keeps(Safeguard.ONE_HISTORY_ACTS)) {
@@ -67,7 +67,7 @@ public record Divergence(SortedMap<NodeId, Peer> peers) {
     }
 
     /** True when this node must not begin to act, although it has a lease. */
-    static boolean holdsBack(NodeStep step) {
+    public static boolean holdsBack(NodeStep step) {
         return step.keeps(Safeguard.ONE_HISTORY_ACTS)
                 && step.divergence.peers().values().stream()
                         .anyMatch(peer -> peer.hasPrevailed() || mayAct(step, peer));

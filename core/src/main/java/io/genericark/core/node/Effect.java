@@ -10,12 +10,12 @@ import java.util.List;
 
 /** What a node must do, in list order. Performing an effect twice, late or not at all must not break safety. */
 public sealed interface Effect {
-    record SendHeartbeat(NodeId to, long incarnation, long round, Reachability hearing) implements Effect {}
+    public record SendHeartbeat(NodeId to, long incarnation, long round, Reachability hearing) implements Effect {}
 
-    record SendAck(NodeId to, long toIncarnation, long round, long votersVersion) implements Effect {}
+    public record SendAck(NodeId to, long toIncarnation, long round, long votersVersion) implements Effect {}
 
     /** The answer to a heartbeat that was received but is not acknowledged. */
-    record SendNack(NodeId to, long toIncarnation, long round, NackReason reason) implements Effect {}
+    public record SendNack(NodeId to, long toIncarnation, long round, NackReason reason) implements Effect {}
 
     /** Submit the command to the log. It may be lost, doubled, or applied much later. */
     record Propose(Command command) implements Effect {}
@@ -24,13 +24,13 @@ public sealed interface Effect {
     record ProposeGuarded(Command command) implements Effect {}
 
     /** Guard and kit-host may let this node act until then (boot-time clock). This may be earlier than the time they had before. */
-    record ExtendLease(long untilNanos) implements Effect {}
+    public record ExtendLease(long untilNanos) implements Effect {}
 
     /**
      * A jump of the clock has ended the lease: close the gate and freeze the services. The next {@link ExtendLease} thaws them; without
      * one, the guard releases them after one heartbeat interval.
      */
-    record Freeze() implements Effect {}
+    public record Freeze() implements Effect {}
 
     /**
      * End the kit-host and everything that the resources left; answer with {@link NodeEvent.ReleaseFinished}.
@@ -46,41 +46,41 @@ public sealed interface Effect {
      *
      * @param index the state from this log index on says so; the next start needs to know that
      */
-    record LeaveRunning(long index) implements Effect {}
+    public record LeaveRunning(long index) implements Effect {}
 
-    record StartAction(ActionOrder order) implements Effect {}
+    public record StartAction(ActionOrder order) implements Effect {}
 
-    record CancelAction(long actionId) implements Effect {}
+    public record CancelAction(long actionId) implements Effect {}
 
     /** The kit-host does not answer; end it. {@link NodeEvent.KitHostDied} follows. */
-    record ReplaceKitHost(String why) implements Effect {}
+    public record ReplaceKitHost(String why) implements Effect {}
 
     /** {@code remove} failed: kill what the resource left and run its release steps. */
-    record ForceRemove(Tag tag, String why) implements Effect {}
+    public record ForceRemove(Tag tag, String why) implements Effect {}
 
     /**
      * An operator has confirmed that nothing of the resource runs here: forget its release steps, which cannot succeed.
      * Answer with {@link NodeEvent.ForceRemoveFinished}.
      */
-    record ForgetRelease(Tag tag) implements Effect {}
+    public record ForgetRelease(Tag tag) implements Effect {}
 
     /** Make an incarnation durable that is at least this number; answer with {@link NodeEvent.IncarnationTaken}. */
-    record TakeIncarnation(long atLeast) implements Effect {}
+    public record TakeIncarnation(long atLeast) implements Effect {}
 
     /** Read the shared object of the store with this id; answer with {@link NodeEvent.StoreRead}. */
-    record ReadStore(String store) implements Effect {}
+    public record ReadStore(String store) implements Effect {}
 
     /**
      * Give the shared object this vote if it still has exactly the version {@code over}. Repeated until an answer arrives, without
      * cancelling earlier attempts. Answer with {@link NodeEvent.StoreWritten} or one of the events after it.
      */
-    record WriteStore(String store, StoreVote vote, long over) implements Effect {}
+    public record WriteStore(String store, StoreVote vote, long over) implements Effect {}
 
     /**
      * Exactly these attempts to shut lost nodes down are due: begin the new ones, end all others. Repeated until each is answered with
      * {@link NodeEvent.FencingEnded}; one that has ended is only answered again.
      */
-    record Fence(List<FencingOrder> orders) implements Effect {
+    public record Fence(List<FencingOrder> orders) implements Effect {
         public Fence {
             orders = List.copyOf(orders);
         }
@@ -90,7 +90,7 @@ public sealed interface Effect {
     record Halt(String why) implements Effect {}
 
     /** The node has left the cluster, or there is no quorum to commit its leave. Nothing of it runs here, so its process may end. */
-    record Stop() implements Effect {}
+    public record Stop() implements Effect {}
 
     /** For the node's own log. */
     record Note(Severity severity, Message message) implements Effect {

@@ -7,5 +7,5 @@ package io.genericark.core.node;
  * @param warning what the operator should know; empty when there is nothing
  */
 public record LastDeepCheck(long endedNanos, int failures, String warning) {
-    static final LastDeepCheck NONE = new LastDeepCheck(Lease.NONE, 0, "");
+    public static final LastDeepCheck NONE = new LastDeepCheck(Lease.NONE, 0, "");
 }

@@ -26,32 +26,32 @@ public record Lease(long lastRound, List<Round> open, long untilNanos, long next
         open = List.copyOf(open);
     }
 
-    static Lease none(long now) {
+    public static Lease none(long now) {
         return new Lease(0, List.of(), NONE, now, NONE);
     }
 
-    Lease withNextHeartbeat(long atNanos) {
+    public Lease withNextHeartbeat(long atNanos) {
         return new Lease(lastRound, open, untilNanos, atNanos, frozenUntilNanos);
     }
 
-    Lease withOpen(List<Round> rounds) {
+    public Lease withOpen(List<Round> rounds) {
         return new Lease(lastRound, rounds, untilNanos, nextHeartbeatNanos, frozenUntilNanos);
     }
 
-    Lease until(long nanos) {
+    public Lease until(long nanos) {
         return new Lease(lastRound, open, nanos, nextHeartbeatNanos, frozenUntilNanos);
     }
 
-    Lease frozenUntil(long nanos) {
+    public Lease frozenUntil(long nanos) {
         return new Lease(lastRound, open, untilNanos, nextHeartbeatNanos, nanos);
     }
 
-    boolean isFrozen() {
+    public boolean isFrozen() {
         return frozenUntilNanos != NONE;
     }
 
     /** The same lease after a pause that the clock did not count: everything was sent that much earlier. */
-    Lease agedBy(long nanos) {
+    public Lease agedBy(long nanos) {
         var older = open.stream()
                 .map(r -> new Round(r.number(), r.sentNanos() - nanos, r.acks()))
                 .toList();
@@ -68,7 +68,7 @@ public record Lease(long lastRound, List<Round> open, long untilNanos, long next
             acks = Collections.unmodifiableSortedSet(new TreeSet<>(acks));
         }
 
-        Round with(NodeId voter) {
+        public Round with(NodeId voter) {
             var more = new TreeSet<>(acks);
             more.add(voter);
             return new Round(number, sentNanos, more);

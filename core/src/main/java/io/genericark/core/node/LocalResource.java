@@ -29,7 +29,7 @@ public record LocalResource(
     public static final LocalResource OUT =
             new LocalResource(new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE);
 
-    static LocalResource out(String reason) {
+    public static LocalResource out(String reason) {
         return OUT.with(new LocalState.Out(reason));
     }
 
@@ -43,7 +43,7 @@ public record LocalResource(
     public record Running(long actionId, Action action, long deadlineNanos, Pending pending) {}
 
     /** True when nothing of it can run here: it is not in service, nothing of it was left by a failure, and no action is running. */
-    boolean isOut() {
+    public boolean isOut() {
         return (state instanceof LocalState.Out || state instanceof LocalState.NotStarted) && running == null;
     }
 
@@ -91,17 +91,17 @@ public record LocalResource(
         };
     }
 
-    LocalResource starting(long actionId, Action action, long deadlineNanos) {
+    public LocalResource starting(long actionId, Action action, long deadlineNanos) {
         return with(new Running(actionId, action, deadlineNanos, Pending.WORKING));
     }
 
-    LocalResource cancelling() {
+    public LocalResource cancelling() {
         return running == null
                 ? this
                 : with(new Running(running.actionId, running.action, running.deadlineNanos, Pending.CANCELLING));
     }
 
-    LocalResource idle() {
+    public LocalResource idle() {
         return with((Running) null);
     }
 
@@ -110,20 +110,20 @@ public record LocalResource(
     }
 
     /** In another state, with no action running. */
-    LocalResource with(LocalState next) {
+    public LocalResource with(LocalState next) {
         return with(next, CheckStreak.NONE);
     }
 
     /** In another state after a check that was not healthy. */
-    LocalResource with(LocalState next, CheckStreak checks) {
+    public LocalResource with(LocalState next, CheckStreak checks) {
         return new LocalResource(next, null, checkedNanos, checks, attempts, deep);
     }
 
-    LocalResource with(LastDeepCheck next) {
+    public LocalResource with(LastDeepCheck next) {
         return new LocalResource(state, running, checkedNanos, streak, attempts, next);
     }
 
-    LocalResource in(long now, long nextCheck, String warning) {
+    public LocalResource in(long now, long nextCheck, String warning) {
         return in(now, nextCheck, Message.of(warning), null, CheckStreak.NONE);
     }
 
@@ -143,7 +143,7 @@ public record LocalResource(
     }
 
     /** In service with a recover pending. Until then the warning keeps what the last recover said about the same drift. */
-    LocalResource drifted(long now, long nextCheck, String what) {
+    public LocalResource drifted(long now, long nextCheck, String what) {
         var known = drift();
         var warning = known != null && known.what().equals(what) ? warning() : what;
         return in(
@@ -155,7 +155,7 @@ public record LocalResource(
     }
 
     /** With its next quickCheck due now. After a bad check the interval stays: it is the time that the policy gives a service to heal. */
-    LocalResource withCheckDue(long now) {
+    public LocalResource withCheckDue(long now) {
         if (state instanceof LocalState.In in && in.nextCheckNanos() != NEVER && streak.equals(CheckStreak.NONE)) {
             var due = new LocalState.In(in.sinceNanos(), now, in.warning(), in.drift());
             return new LocalResource(due, running, now, streak, attempts, deep);
@@ -164,60 +164,60 @@ public record LocalResource(
     }
 
     /** In service as before, with a recover that an operator has asked for. */
-    LocalResource withRepairPending(LocalState.In in) {
+    public LocalResource withRepairPending(LocalState.In in) {
         var drift = new LocalState.Drift("an operator asked for a repair", LocalState.Repair.PENDING);
         return with(new LocalState.In(in.sinceNanos(), in.nextCheckNanos(), in.warning(), drift), streak);
     }
 
     /** In service as before; the pending recover was started. */
-    LocalResource repairing(LocalState.In in) {
+    public LocalResource repairing(LocalState.In in) {
         return new LocalResource(in.repairing(), running, checkedNanos, streak, attempts, deep);
     }
 
     /** In service with the same drift as before a recover. */
-    LocalResource stillDrifted(long now, long nextCheck, String warning) {
+    public LocalResource stillDrifted(long now, long nextCheck, String warning) {
         return in(now, nextCheck, Message.of(warning), drift(), CheckStreak.NONE);
     }
 
     /** In service as before; the last check was inconclusive. */
-    LocalResource couldNotTell(long now, long nextCheck, String why) {
+    public LocalResource couldNotTell(long now, long nextCheck, String why) {
         return in(now, nextCheck, Message.of(MessageCode.CHECK_INCONCLUSIVE, why), null, streak);
     }
 
     /** In service as before; the service did not answer the last check. */
-    LocalResource unanswered(long now, long nextCheck, int enough, String why) {
+    public LocalResource unanswered(long now, long nextCheck, int enough, String why) {
         var checks = streak.withoutAnswer(sinceChecked(now));
         var note = Message.of(MessageCode.CHECK_UNANSWERED, checks.unanswered(), enough, why);
         return in(now, nextCheck, note, null, checks);
     }
 
-    LocalResource checkFailed(long now, long nextCheck, int enough, String why) {
+    public LocalResource checkFailed(long now, long nextCheck, int enough, String why) {
         var checks = streak.withFailure(sinceChecked(now));
         return in(now, nextCheck, Message.of(MessageCode.CHECK_FAILED, checks.failures(), enough, why), null, checks);
     }
 
-    long sinceChecked(long now) {
+    public long sinceChecked(long now) {
         return isIn() && checkedNanos != Lease.NONE ? now - checkedNanos : 0;
     }
 
     /** For a report: how long before the latest bad check the service last showed life; 0 while it counts as in service. */
-    long silentMillis(ClusterState cluster) {
+    public long silentMillis(ClusterState cluster) {
         return isIn() || !cluster.has(Feature.REPORTED_SILENCE) ? 0 : streak.silentNanos() / 1_000_000;
     }
 
-    LocalResource failed(Action action, String why) {
+    public LocalResource failed(Action action, String why) {
         return with(new LocalState.Failed(action, why), streak);
     }
 
-    LocalResource blocked(long nextRemove, String why) {
+    public LocalResource blocked(long nextRemove, String why) {
         return with(new LocalState.Blocked(nextRemove, why)).attempted();
     }
 
-    LocalResource attempted() {
+    public LocalResource attempted() {
         return withAttempts(attempts + 1);
     }
 
-    LocalResource withAttempts(int next) {
+    public LocalResource withAttempts(int next) {
         return new LocalResource(state, running, checkedNanos, streak, next, deep);
     }
 }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** What a node knows about one of its resources. */
 public sealed interface LocalState {
     /** Nothing of it runs here. */
-    record Out(String reason) implements LocalState {}
+    public record Out(String reason) implements LocalState {}
 
     /** The outcome of an action is unknown: run quickCheck first. */
-    record Unsure(String reason) implements LocalState {}
+    public record Unsure(String reason) implements LocalState {}
 
     /**
      * A restore has reported success: a quickCheck shows whether the resource is in service.
@@ -20,20 +20,20 @@ public sealed interface LocalState {
      * @param warning what the restore warned of
      * @param reason what the first check that did not confirm it found; empty before that
      */
-    record Restored(long untilNanos, long nextCheckNanos, String warning, String reason) implements LocalState {}
+    public record Restored(long untilNanos, long nextCheckNanos, String warning, String reason) implements LocalState {}
 
     /** It was left running while this node was stopped: a quickCheck shows whether it still does. */
-    record Adopted(String reason) implements LocalState {}
+    public record Adopted(String reason) implements LocalState {}
 
     /**
      * A recover has ended: a quickCheck shows whether it helped.
      *
      * @param untilNanos until when a check that fails is repeated
      */
-    record Recovered(long untilNanos, long nextCheckNanos, String reason) implements LocalState {}
+    public record Recovered(long untilNanos, long nextCheckNanos, String reason) implements LocalState {}
 
     /** A check found it not in service, but a part of it may run: only a remove makes it {@code Out}. */
-    record NotIn(String reason) implements LocalState {}
+    public record NotIn(String reason) implements LocalState {}
 
     /**
      * In service.
@@ -52,7 +52,7 @@ public sealed interface LocalState {
             return drift == null ? "" : drift.what();
         }
 
-        boolean isRepairPending() {
+        public boolean isRepairPending() {
             return drift != null && drift.repair() == Repair.PENDING;
         }
 
@@ -63,12 +63,12 @@ public sealed interface LocalState {
     }
 
     /**
-     * It has left too many quickChecks in a row unanswered; see {@link SilentService}.
+     * It has left too many quickChecks in a row unanswered; see {@code SilentService}.
      *
      * @param times how many
      * @param why there was no answer
      */
-    record Silent(long nextCheckNanos, int times, String why, Stage stage) implements LocalState {
+    public record Silent(long nextCheckNanos, int times, String why, Stage stage) implements LocalState {
         /** What is done about it. */
         public enum Stage {
             RECOVER_PENDING,
@@ -77,11 +77,11 @@ public sealed interface LocalState {
             STAYS
         }
 
-        Silent at(Stage next) {
+        public Silent at(Stage next) {
             return new Silent(nextCheckNanos, times, why, next);
         }
 
-        Silent checkedNextAt(long nanos) {
+        public Silent checkedNextAt(long nanos) {
             return new Silent(nanos, times, why, stage);
         }
 
@@ -101,10 +101,10 @@ public sealed interface LocalState {
     record Failed(Action action, String reason) implements LocalState {}
 
     /** An action failed, and nothing of the resource runs here: there is nothing to remove. */
-    record NotStarted(Action action, String reason) implements LocalState {}
+    public record NotStarted(Action action, String reason) implements LocalState {}
 
     /** Its remove failed; the guard removes it by force. */
-    record Forced(String reason) implements LocalState {}
+    public record Forced(String reason) implements LocalState {}
 
     /** It could not be stopped, or it is unknown whether it has ended. */
     record Blocked(long nextRemoveNanos, String reason) implements LocalState {}

@@ -50,7 +50,7 @@ public sealed interface NodeEvent {
     /** Whether a node, this one or a peer, can write and apply the log. Repeated every second. */
     record HealthReported(NodeId node, long incarnation, LogHealth health) implements NodeEvent {}
 
-    record ActionFinished(long actionId, ActionResult result) implements NodeEvent {}
+    public record ActionFinished(long actionId, ActionResult result) implements NodeEvent {}
 
     /** Several at once, from a {@link Backlog}. */
     record ActionsFinished(List<ActionFinished> all) implements NodeEvent {

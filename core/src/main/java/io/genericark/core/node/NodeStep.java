@@ -21,55 +21,55 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The mutable view of a node while one event is processed. Lives inside one call of {@link NodeMachine#step}. */
-final class NodeStep {
-    final NodeView before;
-    final NodeId self;
-    final long now;
+/** The mutable view of a node while one event is processed. Lives inside one call of {@code NodeMachine.step}. */
+public final class NodeStep {
+    public final NodeView before;
+    public final NodeId self;
+    public final long now;
     /** What this node waits for others by. */
-    final Timing timing;
+    public final Timing timing;
     /** How long a round that a majority acknowledged lets this node act. */
-    final long leaseNanos;
+    public final long leaseNanos;
 
-    long incarnation;
-    ClusterState cluster;
-    Activity activity;
-    String activityReason;
-    long releaseNumber;
+    public long incarnation;
+    public ClusterState cluster;
+    public Activity activity;
+    public String activityReason;
+    public long releaseNumber;
     private long releaseNanos;
-    OptionalLong aloneSinceNanos;
-    SortedMap<Tag, String> left;
-    Lease lease;
-    StoreState store;
+    public OptionalLong aloneSinceNanos;
+    public SortedMap<Tag, String> left;
+    public Lease lease;
+    public StoreState store;
     Divergence divergence;
-    final SortedMap<NodeId, PeerState> peers;
-    final SortedMap<NodeId, HealthReport> health;
-    final MapDraft<Tag, LocalResource> locals;
-    final MapDraft<Tag, SortedMap<String, String>> restoredWith;
-    ActionIndex actions;
-    ReconcileQueue queue;
-    long lastActionId;
-    long votersSinceNanos;
+    public final SortedMap<NodeId, PeerState> peers;
+    public final SortedMap<NodeId, HealthReport> health;
+    public final MapDraft<Tag, LocalResource> locals;
+    public final MapDraft<Tag, SortedMap<String, String>> restoredWith;
+    public ActionIndex actions;
+    public ReconcileQueue queue;
+    public long lastActionId;
+    public long votersSinceNanos;
 
     @Nullable
-    KitReport kits;
+    public KitReport kits;
 
-    final SortedMap<Tag, RetryPause> pauses;
-    final SortedMap<ReleaseProgress.Awaited, Long> releases;
-    final SortedMap<Countdown, Long> countdowns;
-    Timetable<String> asked;
-    UnprotectedState unprotected;
-    NodeView.Wish wish;
+    public final SortedMap<Tag, RetryPause> pauses;
+    public final SortedMap<ReleaseProgress.Awaited, Long> releases;
+    public final SortedMap<Countdown, Long> countdowns;
+    public Timetable<String> asked;
+    public UnprotectedState unprotected;
+    public NodeView.Wish wish;
 
     /** The hierarchies for which the cluster state has changed in this step; all of them in a full pass. */
-    Scope changed = Scope.ALL;
+    public Scope changed = Scope.ALL;
 
     /** The earliest time that the present visit of a hierarchy waits for; see {@link #hasReached}. */
     long awaitedNanos = LocalResource.NEVER;
 
     private final List<Effect> effects = new ArrayList<>();
 
-    NodeStep(NodeView view, long now) {
+    public NodeStep(NodeView view, long now) {
         before = view;
         self = view.self();
         this.now = now;
@@ -106,7 +106,7 @@ final class NodeStep {
         wish = view.wish();
     }
 
-    StepResult end(long wakeAtNanos) {
+    public StepResult end(long wakeAtNanos) {
         var view = new NodeView(
                 self,
                 incarnation,
@@ -141,27 +141,31 @@ final class NodeStep {
         return new StepResult(view, effects, wakeAtNanos);
     }
 
-    boolean keeps(Safeguard safeguard) {
+    public boolean keeps(Safeguard safeguard) {
         return before.safeguards().contains(safeguard);
     }
 
-    void emit(Effect effect) {
+    public void emit(Effect effect) {
         effects.add(effect);
     }
 
-    void note(Severity severity, String template, @Nullable Object... values) {
+    public void note(Severity severity, String template, @Nullable Object... values) {
         emit(new Effect.Note(severity, Message.of(template, values)));
     }
 
-    boolean isCurrent() {
+    public boolean isCurrent() {
         return cluster.isCurrent(self, incarnation);
     }
 
-    boolean isCurrent(NodeId node, long theirIncarnation) {
+    public boolean isCurrent(NodeId node, long theirIncarnation) {
         return cluster.isCurrent(node, theirIncarnation);
     }
 
-    LocalResource local(Tag tag) {
+    public boolean ownsSomething() {
+        return cluster.placements().values().stream().anyMatch(p -> p.isOwnedBy(self, incarnation));
+    }
+
+    public LocalResource local(Tag tag) {
         return locals.getOrDefault(tag, LocalResource.OUT);
     }
 
@@ -171,33 +175,33 @@ final class NodeStep {
     }
 
     /** Whether this time has come. A visit of a hierarchy must ask in this way, so that it is repeated when the answer changes. */
-    boolean hasReached(long nanos) {
+    public boolean hasReached(long nanos) {
         if (now < nanos) {
             awaitedNanos = Math.min(awaitedNanos, nanos);
         }
         return now >= nanos;
     }
 
-    PeerState peer(NodeId id) {
+    public PeerState peer(NodeId id) {
         return peers.getOrDefault(id, PeerState.unknown(votersSinceNanos));
     }
 
     /** Submits a command, and repeats it after a while until the state shows it. */
-    void ask(Command command) {
+    public void ask(Command command) {
         if (isDue(command.toString())) {
             emit(new Effect.Propose(command));
         }
     }
 
     /** The same while the guard enforces the lease: until then, what runs here could outlast it. */
-    void askGuarded(Command command) {
+    public void askGuarded(Command command) {
         if (isDue("guarded " + command)) {
             emit(new Effect.ProposeGuarded(command));
         }
     }
 
     /** True the first time, and again after each retry interval. For requests that are repeated until they take effect. */
-    boolean isDue(String what) {
+    public boolean isDue(String what) {
         var last = asked.get(what);
         if (last != null && !hasReached(last + retryNanos())) {
             return false;
@@ -208,12 +212,12 @@ final class NodeStep {
     }
 
     /** True when this was first asked at least so long ago; for half as long as requests are remembered, at most. */
-    boolean isOlder(String what, long nanos) {
+    public boolean isOlder(String what, long nanos) {
         return !isFirst(what) && !isRecent(what, nanos);
     }
 
     /** True the first time, and again when that is no longer remembered. */
-    boolean isFirst(String what) {
+    public boolean isFirst(String what) {
         if (asked.get(what) != null) {
             return false;
         }
@@ -222,32 +226,32 @@ final class NodeStep {
     }
 
     /** Notes that this is the case now. */
-    void remember(String what) {
+    public void remember(String what) {
         asked = asked.with(what, now);
     }
 
     /** True when this was the case within that time, and within the time for which requests are remembered. */
-    boolean isRecent(String what, long nanos) {
+    public boolean isRecent(String what, long nanos) {
         var last = asked.get(what);
         return last != null && now - last < nanos;
     }
 
     /** Whether the guard has had the time for a release since it was last asked for one. */
-    boolean isReleaseOverdue() {
+    public boolean isReleaseOverdue() {
         return now - releaseNanos >= timing.leaseNanos() + timing.fenceNanos();
     }
 
-    long retryNanos() {
+    public long retryNanos() {
         return 2 * timing.heartbeatNanos();
     }
 
     /** Passes the lease on to guard and kit-host. */
-    void extendLease() {
+    public void extendLease() {
         emit(new Effect.ExtendLease(SoleVoter.is(this) ? Lease.ENDLESS : lease.untilNanos()));
     }
 
     /** Releases all resources. The node has no right to act until {@link NodeEvent.ReleaseFinished}. */
-    void releaseAll(Severity severity, String why) {
+    public void releaseAll(Severity severity, String why) {
         activity = Activity.LETTING_GO;
         activityReason = why;
         releaseNumber++;
@@ -258,7 +262,7 @@ final class NodeStep {
         askToRelease();
     }
 
-    void askToRelease() {
+    public void askToRelease() {
         releaseNanos = now;
         emit(new Effect.Release(releaseNumber, activityReason));
     }

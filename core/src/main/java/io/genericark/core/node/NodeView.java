@@ -112,7 +112,10 @@ public record NodeView(
             long index,
             long now) {
         var turn = new NodeStep(first(self, incarnation, timing, quorumLoss, safeguards, now), now);
-        Adoption.begin(turn, index);
+        turn.activity = Activity.UNPROTECTED;
+        turn.unprotected = new UnprotectedState(index, now);
+        turn.note(Severity.INFO, "{} is starting, and takes over the services that were left running", self);
+        turn.emit(new Effect.LeaveRunning(index));
         return turn.end(now);
     }
 

@@ -43,31 +43,31 @@ public record PeerState(
         return answeredNanos != Lease.NONE && now - answeredNanos <= nanos;
     }
 
-    PeerState answered(long now) {
+    public PeerState answered(long now) {
         return new PeerState(incarnation, promisedNanos, heardNanos, hearing, now, word, stance, dead);
     }
 
-    PeerState promised(long now) {
+    public PeerState promised(long now) {
         return new PeerState(incarnation, now, heardNanos, hearing, answeredNanos, word, stance, dead);
     }
 
-    PeerState heard(long now, Reachability theirs) {
+    public PeerState heard(long now, Reachability theirs) {
         return new PeerState(incarnation, promisedNanos, now, theirs, answeredNanos, word, stance, dead);
     }
 
-    PeerState ofIncarnation(long next, long now) {
+    public PeerState ofIncarnation(long next, long now) {
         return new PeerState(next, now, heardNanos, hearing, answeredNanos, word, Stance.TRUSTING, false);
     }
 
-    PeerState saying(Stance next) {
+    public PeerState saying(Stance next) {
         return new PeerState(incarnation, promisedNanos, heardNanos, hearing, answeredNanos, word + 1, next, dead);
     }
 
-    PeerState trusted(long now) {
+    public PeerState trusted(long now) {
         return new PeerState(incarnation, now, heardNanos, hearing, answeredNanos, word, Stance.TRUSTING, dead);
     }
 
-    PeerState died() {
+    public PeerState died() {
         return new PeerState(incarnation, promisedNanos, heardNanos, hearing, answeredNanos, word, stance, true);
     }
 }

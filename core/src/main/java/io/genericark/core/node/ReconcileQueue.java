@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which hierarchies {@link ResourceReconciler} visits in a step. A visit that changed nothing would change nothing again, until:
+ * Which hierarchies {@code ResourceReconciler} visits in a step. A visit that changed nothing would change nothing again, until:
  *
  * <ul>
  *   <li>the cluster state of the hierarchy changes ({@link Scope}), or one of its local resources;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param due when each hierarchy needs its next visit, by its key
  */
 public record ReconcileQueue(@Nullable Conditions conditions, Timetable<Tag> due) {
-    static final ReconcileQueue EMPTY = new ReconcileQueue(null, Timetable.<Tag>empty());
+    public static final ReconcileQueue EMPTY = new ReconcileQueue(null, Timetable.<Tag>empty());
 
     /** All that a visit reads of the node, apart from the cluster state, its resources and the time. */
     public record Conditions(
@@ -31,23 +31,11 @@ public record ReconcileQueue(@Nullable Conditions conditions, Timetable<Tag> due
             UnprotectedState unprotected,
             boolean isRemovalDue,
             boolean isUnprotectedStopIntended,
-            boolean isUnprotectedStopOverdue) {
-        private static Conditions of(NodeStep step) {
-            return new Conditions(
-                    step.incarnation,
-                    step.releaseNumber,
-                    step.timing,
-                    step.unprotected,
-                    OrderlyRemoval.isDue(step),
-                    UnprotectedStop.isIntended(step),
-                    UnprotectedStop.isOverdue(step));
-        }
-    }
+            boolean isUnprotectedStopOverdue) {}
 
     /** Removes what is due from the queue, and returns all that needs a visit in this step. */
-    static List<Hierarchy> take(NodeStep step) {
+    public static List<Hierarchy> take(NodeStep step, Conditions conditions) {
         var queue = step.queue;
-        var conditions = Conditions.of(step);
         var scope = conditions.equals(queue.conditions) ? step.changed.plus(step.changedLocals()) : Scope.ALL;
         if (step.keeps(Safeguard.DUE_HIERARCHY_IS_VISITED)) {
             scope = scope.plus(queue.due.upTo(step.now));
@@ -57,7 +45,7 @@ public record ReconcileQueue(@Nullable Conditions conditions, Timetable<Tag> due
     }
 
     /** Runs a visit and queues the next one. After a change, that is in the next step: other members may have waited for it. */
-    static void visit(NodeStep step, Hierarchy hierarchy, Runnable visit) {
+    public static void visit(NodeStep step, Hierarchy hierarchy, Runnable visit) {
         var before = step.locals.snapshot();
         step.awaitedNanos = LocalResource.NEVER;
         visit.run();

@@ -10,7 +10,7 @@ import io.genericark.core.placement.Placement;
  * @param untilNanos when it is retried, by this node's clock
  */
 public record RetryPause(long epoch, int retries, long untilNanos) {
-    boolean isOf(Placement placement) {
+    public boolean isOf(Placement placement) {
         return epoch == placement.epoch() && retries == placement.retries();
     }
 }

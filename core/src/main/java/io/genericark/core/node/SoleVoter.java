@@ -9,7 +9,7 @@ import io.genericark.core.state.ClusterState;
  * <p>The ordinary lease applies again when the node applies a second voter. Until it has confirmed that change, the voters cannot change
  * again, and one voter of two cannot declare it lost.
  */
-final class SoleVoter {
+public final class SoleVoter {
     private SoleVoter() {}
 
     static boolean is(NodeStep step) {
@@ -26,12 +26,12 @@ final class SoleVoter {
     }
 
     /** True in the step in which this node becomes the only voter, or gets a second one. */
-    static boolean hasChanged(NodeStep step) {
+    public static boolean hasChanged(NodeStep step) {
         return is(step) != is(step, step.before.cluster());
     }
 
     /** It is a majority by itself, however long it has stood still. */
-    static void renew(NodeStep step) {
+    public static void renew(NodeStep step) {
         if (step.activity == Activity.HOLDING
                 && is(step)
                 && step.lease.untilNanos() - step.now <= step.leaseNanos / 2) {

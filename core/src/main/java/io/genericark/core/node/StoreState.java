@@ -29,7 +29,7 @@ public record StoreState(
         long leavingNanos,
         Contact contact,
         Writability writability) {
-    static StoreState unknown(long firstIncarnation) {
+    public static StoreState unknown(long firstIncarnation) {
         return new StoreState(
                 firstIncarnation,
                 null,
@@ -52,18 +52,18 @@ public record StoreState(
 
     /** Heartbeat rounds that followed each other without a gap: when the first and the last one were sent. */
     public record Streak(long firstNanos, long lastNanos) {
-        Streak with(long sentNanos, long gapNanos) {
+        public Streak with(long sentNanos, long gapNanos) {
             if (lastNanos != Lease.NONE && sentNanos <= lastNanos) {
                 return this;
             }
             return new Streak(endedWithin(gapNanos, sentNanos) ? firstNanos : sentNanos, sentNanos);
         }
 
-        boolean endedWithin(long nanos, long now) {
+        public boolean endedWithin(long nanos, long now) {
             return lastNanos != Lease.NONE && now - lastNanos < nanos;
         }
 
-        long lengthNanos() {
+        public long lengthNanos() {
             return lastNanos - firstNanos;
         }
     }
@@ -83,15 +83,15 @@ public record StoreState(
             long tookNanos,
             @Nullable Diagnostic problem,
             long sinceNanos) {
-        Contact asked(long now) {
+        public Contact asked(long now) {
             return new Contact(now, answeredNanos, tookNanos, problem, sinceNanos);
         }
 
-        Contact answered(long sentNanos, long now) {
+        public Contact answered(long sentNanos, long now) {
             return new Contact(askedNanos, now, now - sentNanos, null, Lease.NONE);
         }
 
-        Contact failed(Diagnostic why, long now) {
+        public Contact failed(Diagnostic why, long now) {
             return new Contact(askedNanos, answeredNanos, tookNanos, why, problem == null ? now : sinceNanos);
         }
     }
@@ -105,7 +105,7 @@ public record StoreState(
     public record Writability(long succeededNanos, @Nullable Diagnostic problem) {}
 
     /** True when the object names this process as the holder of the vote. */
-    boolean isHeldBy(NodeId self) {
+    public boolean isHeldBy(NodeId self) {
         return seen != null && seen.vote().isOf(self, firstIncarnation);
     }
 
@@ -114,7 +114,7 @@ public record StoreState(
         return contact.problem() == null && writability.problem() == null;
     }
 
-    StoreState with(Writability next) {
+    public StoreState with(Writability next) {
         return new StoreState(
                 firstIncarnation,
                 seen,
@@ -127,7 +127,7 @@ public record StoreState(
                 next);
     }
 
-    StoreState with(Observation next) {
+    public StoreState with(Observation next) {
         return new StoreState(
                 firstIncarnation,
                 next,
@@ -140,7 +140,7 @@ public record StoreState(
                 writability);
     }
 
-    StoreState with(Streak rounds) {
+    public StoreState with(Streak rounds) {
         return new StoreState(
                 firstIncarnation,
                 seen,
@@ -153,7 +153,7 @@ public record StoreState(
                 writability);
     }
 
-    StoreState with(Contact next) {
+    public StoreState with(Contact next) {
         return new StoreState(
                 firstIncarnation,
                 seen,
@@ -166,7 +166,7 @@ public record StoreState(
                 writability);
     }
 
-    StoreState written(long nanos) {
+    public StoreState written(long nanos) {
         return new StoreState(
                 firstIncarnation,
                 seen,
@@ -179,7 +179,7 @@ public record StoreState(
                 writability);
     }
 
-    StoreState leased(long nanos) {
+    public StoreState leased(long nanos) {
         return new StoreState(
                 firstIncarnation,
                 seen,
@@ -192,7 +192,7 @@ public record StoreState(
                 writability);
     }
 
-    StoreState resumed(long nanos) {
+    public StoreState resumed(long nanos) {
         return new StoreState(
                 firstIncarnation,
                 seen,
@@ -205,7 +205,7 @@ public record StoreState(
                 writability);
     }
 
-    StoreState leaving(long nanos) {
+    public StoreState leaving(long nanos) {
         return new StoreState(
                 firstIncarnation,
                 seen,

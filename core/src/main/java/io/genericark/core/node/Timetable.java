@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** A time for each key, in nanoseconds, indexed both ways. An immutable value; a change or a lookup costs O(log n). */
 public record Timetable<K extends Comparable<K>>(
         PersistentMap<K, Long> byKey, PersistentMap<Long, PersistentMap<K, Long>> byTime) {
-    static <K extends Comparable<K>> Timetable<K> empty() {
+    public static <K extends Comparable<K>> Timetable<K> empty() {
         return new Timetable<>(PersistentMap.<K, Long>empty(), PersistentMap.<Long, PersistentMap<K, Long>>empty());
     }
 
     @Nullable
-    Long get(K key) {
+    public Long get(K key) {
         return byKey.get(key);
     }
 
@@ -36,7 +36,7 @@ public record Timetable<K extends Comparable<K>>(
         return new Timetable<>(byKey.with(key, nanos), times.with(nanos, others.with(key, nanos)));
     }
 
-    Timetable<K> without(K key) {
+    public Timetable<K> without(K key) {
         return with(key, LocalResource.NEVER);
     }
 
@@ -53,7 +53,7 @@ public record Timetable<K extends Comparable<K>>(
     }
 
     /** Only the keys with a later time. */
-    Timetable<K> after(long nanos) {
+    public Timetable<K> after(long nanos) {
         var rest = this;
         for (var key : upTo(nanos)) {
             rest = rest.without(key);
@@ -62,7 +62,7 @@ public record Timetable<K extends Comparable<K>>(
     }
 
     /** The earliest time that is later than this one; {@link LocalResource#NEVER} when there is none. */
-    long next(long nanos) {
+    public long next(long nanos) {
         var next = byTime.higherKey(nanos);
         return next == null ? LocalResource.NEVER : next;
     }

@@ -11,11 +11,11 @@ public record UnprotectedState(long fromIndex, long sinceNanos) {
 
     public static final UnprotectedState NOTHING = new UnprotectedState(NONE, Lease.NONE);
 
-    boolean isAnything() {
+    public boolean isAnything() {
         return fromIndex != NONE;
     }
 
-    UnprotectedState since(long nanos) {
+    public UnprotectedState since(long nanos) {
         return new UnprotectedState(fromIndex, nanos);
     }
 }

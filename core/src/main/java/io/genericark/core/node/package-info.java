@@ -1,8 +1,13 @@
 /**
- * What one node does: heartbeats, its lease, suspicions, and the actions on its resources. Pure functions and values, like the rest
- * of the core.
+ * What one node knows, the events that reach it, and the effects that it asks for. Values, like the rest of the core; {@link NodeStep} is
+ * their mutable form during one step. Read first: {@link NodeView}, then {@link Lease}. The rules are in the subpackages, each of which uses
+ * only those above it:
  *
- * <p>May depend on {@link io.genericark.core} only. Read first: {@link NodeMachine}, then {@link NodeView} and {@link Lease}.
+ * <ul>
+ *   <li>{@code lease}: heartbeats, suspicions, clock jumps and the vote of the store.
+ *   <li>{@code resources}: the actions on the node's resources.
+ *   <li>{@code machine}: one step, and the life cycle of the node.
+ * </ul>
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.core.node;

@@ -8,6 +8,7 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.node.machine.NodeMachine;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import java.util.List;

@@ -5,6 +5,8 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.Parallel;
+import io.genericark.aws.calls.Pause;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.genericark.aws;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.calls.Parallel;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -11,6 +11,10 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.Parallel;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.PreflightFindings;
+import io.genericark.aws.calls.WarmUpClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -80,7 +84,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     protected abstract void warmUp(WarmUpClients aws) throws KitException;
 
     /**
-     * Waits for whatever would delay the change, such as a {@link RequestBudget}. Runs before the gate and does not count towards the
+     * Waits for whatever would delay the change, such as a {@code RequestBudget}. Runs before the gate and does not count towards the
      * longest call, so that a write is sent as soon as it has passed the gate.
      */
     protected void awaitTurn(KitContext ctx, T change) throws KitException {}
@@ -151,7 +155,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         return List.copyOf(findings);
     }
 
-    /** Additional findings from the reads, such as {@link AwsClients#clockFindings}. */
+    /** Additional findings from the reads, such as {@code AwsClients.clockFindings}. */
     protected List<Finding> surroundings() {
         return List.of();
     }

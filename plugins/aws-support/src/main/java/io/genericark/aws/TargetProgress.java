@@ -3,6 +3,8 @@ package io.genericark.aws;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.AwsErrors;
+import io.genericark.aws.calls.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

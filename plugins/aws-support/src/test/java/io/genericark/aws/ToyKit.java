@@ -7,6 +7,10 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Parameters;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.AwsErrors;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.WarmUpClients;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +24,7 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.ec2.model.Ec2Exception;
 
 /** A kit whose world is a map: every key is to have the value "mine". Calls fail and lose their effect as a test says. */
-final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
+public final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
 
     record Put(String key, String from, List<String> after) implements Change {
         @Override
@@ -51,10 +55,10 @@ final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
     /** Whether one key that is "mine" is enough to be in service. */
     boolean servesInPart;
 
-    int rehearsals;
+    public int rehearsals;
     RetryPolicy persistence = RetryPolicy.AS_LONG_AS_THERE_IS_TIME;
     final List<Integer> gatesLeftAtTurn = Collections.synchronizedList(new ArrayList<>());
-    final List<String> writes = new ArrayList<>();
+    public final List<String> writes = new ArrayList<>();
     final Deque<KitException> failingChecks = new ArrayDeque<>();
     /** Each read, by what was read. */
     final List<String> looks = new ArrayList<>();
@@ -65,7 +69,7 @@ final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put> {
     final List<KitException> obstacles = new ArrayList<>();
     private final Map<String, Deque<Incident>> incidents = new ConcurrentHashMap<>();
 
-    ToyKit(Pause pause) {
+    public ToyKit(Pause pause) {
         super(pause);
     }
 

@@ -1,10 +1,10 @@
 package io.genericark.crossregion;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.EniId;
-import io.genericark.aws.WarmUpClients;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.WarmUpClients;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.ObservationRequest;
 import io.genericark.aws.vip.observe.ObservationRequest.NodeNames;
 import io.genericark.aws.vip.observe.TopologyObserver;

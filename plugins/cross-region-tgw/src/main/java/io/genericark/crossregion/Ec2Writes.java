@@ -1,9 +1,9 @@
 package io.genericark.crossregion;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.VpcRoute;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.VpcRoute;
 import io.genericark.aws.vip.plan.NextHop;
 import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.plan.VipChange.RouteChange;

@@ -4,7 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.Change.Necessity;
-import io.genericark.aws.DryRuns;
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.plan.PlanFinding;
 import io.genericark.aws.vip.plan.PlanFinding.Kind;

@@ -1,6 +1,6 @@
 package io.genericark.crossregion;
 
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.plan.VipChange.RouteChange;

@@ -4,7 +4,7 @@ import static io.genericark.crossregion.Designs.ANY;
 import static io.genericark.crossregion.Sketch.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.plan.PlanFinding;
 import io.genericark.aws.vip.plan.Scope;
 import io.genericark.aws.vip.plan.Scope.Missing;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
-import io.genericark.aws.Pause;
-import io.genericark.aws.RequestBudget;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.RequestBudget;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.crossregion.SampleNet.Corner;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.snapshot.Snapshot;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
 import io.genericark.aws.vip.walk.WalkText;

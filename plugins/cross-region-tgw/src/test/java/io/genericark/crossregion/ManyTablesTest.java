@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
-import io.genericark.aws.RequestBudget;
+import io.genericark.aws.calls.RequestBudget;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult;

@@ -2,7 +2,7 @@ package io.genericark.crossregion;
 
 import static io.genericark.crossregion.Sketch.VIP;
 
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.plan.AppliedPlan;
 import io.genericark.aws.vip.plan.Plan;
 import io.genericark.aws.vip.plan.PlanFinding;

@@ -1,6 +1,6 @@
 package io.genericark.crossregion;
 
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.awssim.model.ResourceId.RouteTableId;
 import io.genericark.awssim.model.ResourceId.SubnetId;

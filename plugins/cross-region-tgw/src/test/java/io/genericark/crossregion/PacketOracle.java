@@ -2,8 +2,8 @@ package io.genericark.crossregion;
 
 import inet.ipaddr.IPAddress;
 import inet.ipaddr.IPAddressString;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.AttachmentId;
 import io.genericark.aws.vip.topology.Destination;

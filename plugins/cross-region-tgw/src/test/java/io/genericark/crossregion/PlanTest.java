@@ -5,8 +5,8 @@ import static io.genericark.crossregion.Sketch.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.plan.AppliedPlan;
 import io.genericark.aws.vip.plan.Calls;
 import io.genericark.aws.vip.plan.Plan;

@@ -2,7 +2,7 @@ package io.genericark.crossregion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.plan.AppliedPlan;
 import io.genericark.aws.vip.plan.Plan;
 import io.genericark.aws.vip.plan.PlanFinding;

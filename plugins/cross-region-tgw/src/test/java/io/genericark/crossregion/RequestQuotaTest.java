@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
-import io.genericark.aws.Pause;
-import io.genericark.aws.RequestBudget;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.RequestBudget;
 import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.awssim.AwsSimOptions;
 import io.genericark.awssim.faults.CallLog.Call;

@@ -1,6 +1,6 @@
 package io.genericark.crossregion;
 
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.standin.SampleNodes;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import io.genericark.awssim.model.SourceDestCheck;

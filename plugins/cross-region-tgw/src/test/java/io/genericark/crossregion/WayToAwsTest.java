@@ -1,10 +1,10 @@
 package io.genericark.crossregion;
 
 import io.genericark.api.RecoveryKit;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
-import io.genericark.aws.Pause;
-import io.genericark.aws.RequestBudget;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.RequestBudget;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.FaultsContract;
 import java.util.Map;
 import java.util.Objects;

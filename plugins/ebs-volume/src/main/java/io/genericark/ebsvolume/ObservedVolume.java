@@ -1,6 +1,6 @@
 package io.genericark.ebsvolume;
 
-import io.genericark.aws.InstanceIdentity;
+import io.genericark.aws.identity.InstanceIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.ebsvolume.ObservedVolume.Phase;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Instant;

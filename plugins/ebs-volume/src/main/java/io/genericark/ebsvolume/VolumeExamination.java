@@ -3,7 +3,7 @@ package io.genericark.ebsvolume;
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.DryRuns;
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Duration;
 import java.util.ArrayList;

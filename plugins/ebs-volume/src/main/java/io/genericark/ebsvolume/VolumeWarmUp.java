@@ -1,7 +1,7 @@
 package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.WarmUpClients;
+import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.util.List;
 

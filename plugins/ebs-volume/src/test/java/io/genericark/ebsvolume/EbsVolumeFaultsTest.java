@@ -3,9 +3,9 @@ package io.genericark.ebsvolume;
 import static io.genericark.aws.standin.SampleNodes.REGION;
 
 import io.genericark.api.RecoveryKit;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
-import io.genericark.aws.Pause;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.FaultsContract;
 import io.genericark.awssim.model.Volume.MultiAttach;
 import io.genericark.awssim.world.SimInstance;

@@ -4,10 +4,10 @@ import static io.genericark.aws.standin.SampleNodes.REGION;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
-import io.genericark.aws.CallBounds;
-import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.awssim.AwsSimOptions;
 import io.genericark.awssim.ec2.Variant;

@@ -1,8 +1,8 @@
 package io.genericark.ec2fencing;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.DeviceType;
 import software.amazon.awssdk.services.ec2.model.Instance;

@@ -1,8 +1,8 @@
 package io.genericark.routetable;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
-import io.genericark.aws.KnownRoutes.VipRoute;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.KnownRoutes.VipRoute;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

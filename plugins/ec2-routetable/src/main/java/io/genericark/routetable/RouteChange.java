@@ -2,8 +2,8 @@ package io.genericark.routetable;
 
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 
 /** One write of this kit. */
 sealed interface RouteChange extends Change {

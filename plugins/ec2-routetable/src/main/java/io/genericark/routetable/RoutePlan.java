@@ -2,9 +2,9 @@ package io.genericark.routetable;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.CidrBlock;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.routetable.ObservedRoutes.Interface;
 import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
 import io.genericark.routetable.RouteTableSettings.Check;

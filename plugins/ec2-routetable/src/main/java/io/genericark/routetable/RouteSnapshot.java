@@ -2,11 +2,11 @@ package io.genericark.routetable;
 
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
-import io.genericark.aws.CallBounds;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.identity.AwsNode;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.AccessObserver;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.observe.ObservationRequest;

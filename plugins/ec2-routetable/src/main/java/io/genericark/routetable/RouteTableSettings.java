@@ -4,12 +4,12 @@ import io.genericark.api.KitException;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.api.Parameters;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Endpoints;
-import io.genericark.aws.NodeSettings;
-import io.genericark.aws.ParameterReader;
-import io.genericark.aws.Role;
-import io.genericark.aws.Vips;
+import io.genericark.aws.calls.Endpoints;
+import io.genericark.aws.calls.Role;
+import io.genericark.aws.identity.NodeSettings;
+import io.genericark.aws.identity.ParameterReader;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.Vips;
 import java.util.List;
 import java.util.Optional;
 

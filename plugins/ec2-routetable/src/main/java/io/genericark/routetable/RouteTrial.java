@@ -1,8 +1,8 @@
 package io.genericark.routetable;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
 import io.genericark.aws.Reconciliation;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.routetable.ObservedRoutes.Route;
 import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
 import io.genericark.routetable.ObservedRoutes.State;

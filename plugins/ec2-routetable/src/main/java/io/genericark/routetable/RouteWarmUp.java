@@ -2,10 +2,10 @@ package io.genericark.routetable;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.WarmUpClients;
+import io.genericark.aws.calls.WarmUpClients;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import java.util.List;
 import java.util.Map;
 

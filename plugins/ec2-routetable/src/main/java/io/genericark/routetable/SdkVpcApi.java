@@ -1,13 +1,13 @@
 package io.genericark.routetable;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.EniId;
-import io.genericark.aws.Names;
-import io.genericark.aws.VpcBlocks;
-import io.genericark.aws.VpcRoute;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.VpcRoute;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.Names;
+import io.genericark.aws.network.VpcBlocks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.genericark.routetable;
 
-import io.genericark.aws.ParameterReader;
+import io.genericark.aws.identity.ParameterReader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.genericark.routetable;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.routetable.ObservedRoutes.Origin;
 import io.genericark.routetable.ObservedRoutes.Route;
 import io.genericark.routetable.ObservedRoutes.State;

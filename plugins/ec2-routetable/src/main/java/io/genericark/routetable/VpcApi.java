@@ -1,8 +1,8 @@
 package io.genericark.routetable;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import java.util.List;
 
 /**

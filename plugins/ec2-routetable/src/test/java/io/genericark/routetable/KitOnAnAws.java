@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.AwsUnderTest;
 import java.time.Duration;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
-import io.genericark.aws.AwsNode;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.AwsUnderTest;
 import io.genericark.aws.standin.PolicyWatch;
 import io.genericark.aws.standin.SampleNodes;

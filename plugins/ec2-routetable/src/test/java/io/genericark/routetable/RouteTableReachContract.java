@@ -6,7 +6,7 @@ import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Traceable;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.standin.AwsUnderTest.Trouble;
 import io.genericark.aws.standin.SampleNodes;
 import java.time.Duration;

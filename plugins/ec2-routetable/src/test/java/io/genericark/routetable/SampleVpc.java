@@ -1,6 +1,6 @@
 package io.genericark.routetable;
 
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.standin.SampleNodes;
 import java.util.List;
 import java.util.Optional;

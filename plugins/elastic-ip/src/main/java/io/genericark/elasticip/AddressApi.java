@@ -1,8 +1,8 @@
 package io.genericark.elasticip;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.genericark.elasticip;
 
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 
 /** One write of this kit. */
 sealed interface EipChange extends Change {

@@ -1,6 +1,6 @@
 package io.genericark.elasticip;
 
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.IpAddress;
 
 /** How an operator names an Elastic IP. Names match exactly: 192.0.2.1 does not match 192.0.2.10. */
 sealed interface EipName {

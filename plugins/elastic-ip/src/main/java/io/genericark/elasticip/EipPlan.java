@@ -2,9 +2,9 @@ package io.genericark.elasticip;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
+import io.genericark.aws.network.IpAddress;
 import io.genericark.elasticip.EipChange.Associate;
 import io.genericark.elasticip.ObservedAddresses.Address;
 import io.genericark.elasticip.ObservedAddresses.Interface;

@@ -4,9 +4,9 @@ import io.genericark.api.KitException;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.api.Parameters;
-import io.genericark.aws.IpAddress;
-import io.genericark.aws.NodeSettings;
-import io.genericark.aws.ParameterReader;
+import io.genericark.aws.identity.NodeSettings;
+import io.genericark.aws.identity.ParameterReader;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 import java.util.Optional;
 

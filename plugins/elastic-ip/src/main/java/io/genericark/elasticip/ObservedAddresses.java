@@ -1,7 +1,7 @@
 package io.genericark.elasticip;
 
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

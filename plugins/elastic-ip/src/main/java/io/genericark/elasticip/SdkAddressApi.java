@@ -1,10 +1,10 @@
 package io.genericark.elasticip;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.genericark.elasticip;
 
 import io.genericark.api.RecoveryKit;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.AwsNode;
-import io.genericark.aws.Pause;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.FaultsContract;
 import io.genericark.aws.standin.SampleNodes;
 import java.util.Map;

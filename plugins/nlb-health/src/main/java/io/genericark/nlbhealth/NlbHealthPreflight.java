@@ -5,7 +5,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.PreflightFindings;
+import io.genericark.aws.calls.PreflightFindings;
 import io.genericark.nlbhealth.NlbHealthSettings.Group;
 import io.genericark.nlbhealth.NlbHealthSettings.Protocol;
 import io.genericark.nlbhealth.NlbHealthSettings.Reply;

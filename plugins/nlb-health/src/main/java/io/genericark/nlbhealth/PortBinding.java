@@ -3,7 +3,7 @@ package io.genericark.nlbhealth;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.Pause;
+import io.genericark.aws.calls.Pause;
 import io.genericark.nlbhealth.NlbHealthSettings.Reply;
 import java.io.IOException;
 import java.net.BindException;

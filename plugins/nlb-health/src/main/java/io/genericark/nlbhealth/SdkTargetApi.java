@@ -2,8 +2,8 @@ package io.genericark.nlbhealth;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.CallBounds;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.CallBounds;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

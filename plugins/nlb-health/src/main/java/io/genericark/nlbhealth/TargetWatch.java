@@ -2,9 +2,9 @@ package io.genericark.nlbhealth;
 
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.CallBounds;
-import io.genericark.aws.InstanceMetadata;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.identity.InstanceMetadata;
 import io.genericark.nlbhealth.NlbHealthSettings.Group;
 import io.genericark.nlbhealth.TargetApi.TargetState;
 import java.time.Duration;

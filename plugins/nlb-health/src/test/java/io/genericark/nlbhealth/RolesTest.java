@@ -11,7 +11,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.api.ReplicaWatcher.Replica;
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -8,7 +8,7 @@ import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.standin.AwsUnderTest;
 import io.genericark.aws.standin.AwsUnderTest.Trouble;
 import io.genericark.aws.standin.SampleNodes;

@@ -4,9 +4,9 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
 import io.genericark.aws.Wait;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.util.Optional;
 
 /** One step of a plan of this kit. */

@@ -2,10 +2,10 @@ package io.genericark.privateip;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.IpAddress;
 import io.genericark.privateip.AddressChange.Arrival;
 import io.genericark.privateip.AddressChange.Assignment;
 import io.genericark.privateip.ObservedInterface.Interface;

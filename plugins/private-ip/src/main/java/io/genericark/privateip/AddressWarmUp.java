@@ -1,9 +1,9 @@
 package io.genericark.privateip;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
-import io.genericark.aws.WarmUpClients;
+import io.genericark.aws.calls.WarmUpClients;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 
 /** Runs every call of this kit and its plan once, on fake replies. */
 final class AddressWarmUp {

@@ -2,11 +2,11 @@ package io.genericark.privateip;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import io.genericark.privateip.ObservedInterface.Interface;
 import io.genericark.privateip.ObservedInterface.Location;
 import java.util.Optional;

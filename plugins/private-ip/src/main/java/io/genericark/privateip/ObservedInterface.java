@@ -1,8 +1,8 @@
 package io.genericark.privateip;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package io.genericark.privateip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
-import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import io.genericark.privateip.ObservedInterface.Location;
 import io.genericark.privateip.ObservedInterface.Metadata;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.genericark.route53;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.InstanceMetadata;
+import io.genericark.aws.identity.InstanceMetadata;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

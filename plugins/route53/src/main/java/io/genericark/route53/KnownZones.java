@@ -1,7 +1,7 @@
 package io.genericark.route53;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.IpAddress;
 import io.genericark.route53.Route53Settings.ZoneName;
 import java.util.ArrayList;
 import java.util.List;

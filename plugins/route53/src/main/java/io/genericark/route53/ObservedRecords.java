@@ -1,6 +1,6 @@
 package io.genericark.route53;
 
-import io.genericark.aws.IpAddress;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 
 /**

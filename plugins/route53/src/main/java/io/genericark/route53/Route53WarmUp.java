@@ -2,10 +2,10 @@ package io.genericark.route53;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
-import io.genericark.aws.AwsClients.Place;
-import io.genericark.aws.IpAddress;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.WarmUpClients;
+import io.genericark.aws.calls.AwsClients.Place;
+import io.genericark.aws.calls.WarmUpClients;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
-import io.genericark.aws.InstanceMetadata;
+import io.genericark.aws.identity.InstanceMetadata;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.genericark.route53;
 
 import io.genericark.api.RecoveryKit;
-import io.genericark.aws.AwsClients;
-import io.genericark.aws.Pause;
-import io.genericark.aws.RequestBudget;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.Pause;
+import io.genericark.aws.calls.RequestBudget;
 import io.genericark.aws.standin.FaultsContract;
 import io.genericark.aws.standin.SampleNodes;
 import io.genericark.awssim.faults.Fault;

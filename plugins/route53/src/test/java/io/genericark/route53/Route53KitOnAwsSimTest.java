@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.RequestBudget;
+import io.genericark.aws.calls.RequestBudget;
 import io.genericark.aws.standin.AwsUnderTest;
 import io.genericark.aws.standin.PolicyWatch;
 import io.genericark.aws.standin.SimUnderTest;

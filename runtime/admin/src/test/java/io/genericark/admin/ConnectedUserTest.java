@@ -12,7 +12,7 @@ import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.state.NodeMode;
 import io.genericark.process.SocketPeer;
-import io.genericark.process.UnixConnection;
+import io.genericark.process.linux.UnixConnection;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

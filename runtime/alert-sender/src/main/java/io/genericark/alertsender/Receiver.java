@@ -3,7 +3,7 @@ package io.genericark.alertsender;
 import com.typesafe.config.Config;
 import io.genericark.alert.Alert;
 import io.genericark.alert.Destination;
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import io.genericark.http.JdkHttp;
 import io.genericark.messages.Language;
 

@@ -6,7 +6,7 @@ import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
 import io.genericark.alert.AlertsFile;
 import io.genericark.alert.Destination;
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import io.genericark.core.Severity;
 import io.genericark.messages.Language;
 import java.io.IOException;

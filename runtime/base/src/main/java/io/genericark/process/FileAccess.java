@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public interface FileAccess {
     /** Those of this machine. */
-    FileAccess CURRENT = Platform.CURRENT.files();
+    public FileAccess CURRENT = Platform.CURRENT.files();
 
     /** Why a file is not private, and the command that makes it so. */
     record Exposure(String why, String next) {}

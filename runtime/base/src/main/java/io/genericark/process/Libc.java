@@ -9,19 +9,19 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /** The C library's functions that this package calls, as method handles. Initialised once; thread-safe. */
-final class Libc {
+public final class Libc {
 
     /** {@code struct timespec} on 64-bit Linux. */
-    static final StructLayout TIMESPEC = MemoryLayout.structLayout(
+    public static final StructLayout TIMESPEC = MemoryLayout.structLayout(
             ValueLayout.JAVA_LONG.withName("tv_sec"), ValueLayout.JAVA_LONG.withName("tv_nsec"));
 
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
 
     /** Holds {@code errno} after a call. */
-    static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
+    public static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
 
     /** {@code int clock_gettime(clockid_t, struct timespec *)}, with call state. */
-    static final MethodHandle CLOCK_GETTIME = function(
+    public static final MethodHandle CLOCK_GETTIME = function(
             "clock_gettime", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
 
     /** {@code int kill(pid_t, int)}, with call state. */
@@ -29,20 +29,20 @@ final class Libc {
             function("kill", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
 
     /** {@code int sched_setscheduler(pid_t, int, const struct sched_param *)}, with call state; the struct is one int. */
-    static final MethodHandle SCHED_SETSCHEDULER = function(
+    public static final MethodHandle SCHED_SETSCHEDULER = function(
             "sched_setscheduler",
             FunctionDescriptor.of(
                     ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
 
     private Libc() {}
 
-    static int errno(MemorySegment callState) {
+    public static int errno(MemorySegment callState) {
         return callState.get(
                 ValueLayout.JAVA_INT, CALL_STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno")));
     }
 
     @SuppressWarnings("restricted") // calling C is the purpose; each descriptor is the C declaration
-    static MethodHandle function(String name, FunctionDescriptor descriptor, Linker.Option... options) {
+    public static MethodHandle function(String name, FunctionDescriptor descriptor, Linker.Option... options) {
         Linker.Option[] all = new Linker.Option[options.length + 1];
         all[0] = ERRNO;
         System.arraycopy(options, 0, all, 1, options.length);

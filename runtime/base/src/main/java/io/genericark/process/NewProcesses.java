@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  */
 public final class NewProcesses {
     /** Every process counts as new. */
-    static final NewProcesses ALL = new NewProcesses(OptionalLong.empty());
+    public static final NewProcesses ALL = new NewProcesses(OptionalLong.empty());
 
     private static final Path LAST_ID = Path.of("/proc/sys/kernel/ns_last_pid");
 
@@ -28,7 +28,7 @@ public final class NewProcesses {
     }
 
     /** The new ones among processes that have been listed before this call. */
-    List<Long> among(List<Long> pids) {
+    public List<Long> among(List<Long> pids) {
         OptionalLong last = lastBefore.isPresent() ? lastId() : OptionalLong.empty();
         return last.isEmpty() ? pids : between(pids, lastBefore.getAsLong(), last.getAsLong());
     }

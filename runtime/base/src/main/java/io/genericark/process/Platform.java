@@ -6,27 +6,27 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What differs between operating systems. {@code Linux} and {@code windows.Windows} implement it; code outside this package reaches
+ * What differs between operating systems. {@code linux.Linux} and {@code windows.Windows} implement it; code outside this package reaches
  * {@code /proc}, signals, POSIX modes and Win32 only through it. Thread-safe.
  */
 public interface Platform {
     /** That of this machine. */
-    Platform CURRENT = isWindows() ? windows() : new Linux();
+    Platform CURRENT = load(isWindows() ? "windows.Windows" : "linux.Linux");
 
     /** For features that only one system has. */
-    static boolean isWindows() {
+    public static boolean isWindows() {
         return File.separatorChar == '\\';
     }
 
-    /** By name, so that Linux never loads a class of that package. */
-    private static Platform windows() {
+    /** By name, so that neither system loads the classes of the other. */
+    private static Platform load(String name) {
         try {
-            return Class.forName("io.genericark.process.windows.Windows")
+            return Class.forName("io.genericark.process." + name)
                     .asSubclass(Platform.class)
                     .getConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this build lacks its classes for Windows", e);
+            throw new LinkageError("this build lacks its classes for this system: " + name, e);
         }
     }
 

@@ -41,13 +41,13 @@ public record ProcessMarker(String name, String value) {
     }
 
     /** The name of this mark's control group: readable if it is short enough for a file name. */
-    String groupName() {
+    public String groupName() {
         String readable = URLEncoder.encode(value, StandardCharsets.UTF_8);
         return name + "=" + (readable.length() <= LONGEST_READABLE ? readable : digest(value));
     }
 
     /** The mark of this name that a control group stands for; empty when the group is another's, or its name is a digest. */
-    static Optional<ProcessMarker> ofGroup(String group, String name) {
+    public static Optional<ProcessMarker> ofGroup(String group, String name) {
         return Stream.of(group.split("/", -1))
                 .filter(part -> part.startsWith(name + "=") && part.contains("%"))
                 .map(part -> new ProcessMarker(
@@ -65,7 +65,7 @@ public record ProcessMarker(String name, String value) {
     }
 
     /** The mark of this name in a {@code /proc/PID/environ}, if there is one. */
-    static Optional<ProcessMarker> in(byte[] environ, String name) {
+    public static Optional<ProcessMarker> in(byte[] environ, String name) {
         return Stream.of(new String(environ, StandardCharsets.UTF_8).split("\0", -1))
                 .filter(each -> each.length() > name.length() + 1 && each.startsWith(name + "="))
                 .map(each -> new ProcessMarker(name, each.substring(name.length() + 1)))
@@ -73,7 +73,7 @@ public record ProcessMarker(String name, String value) {
     }
 
     /** Whether a {@code /proc/PID/environ} holds exactly this assignment. */
-    boolean isIn(byte[] environ) {
+    public boolean isIn(byte[] environ) {
         byte[] wanted = (name + "=" + value).getBytes(StandardCharsets.UTF_8);
         int start = 0;
         for (int i = 0; i <= environ.length; i++) {

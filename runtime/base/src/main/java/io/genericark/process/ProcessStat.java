@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param isKernelThread not a real process
  * @param hasNoEnvironment it was started with an empty one, or this user may not know
  */
-record ProcessStat(
+public record ProcessStat(
         char state,
         long parent,
         long session,
@@ -25,7 +25,7 @@ record ProcessStat(
 
     private static final long KERNEL_THREAD = 0x0020_0000; // PF_KTHREAD
 
-    static ProcessStat of(Path directory) throws IOException {
+    public static ProcessStat of(Path directory) throws IOException {
         return parse(Files.readString(directory.resolve("stat")));
     }
 
@@ -47,7 +47,7 @@ record ProcessStat(
     }
 
     /** Whether it has ended; of a process with threads only its first thread. */
-    boolean isDead() {
+    public boolean isDead() {
         return state == 'Z' || state == 'X';
     }
 
@@ -55,7 +55,7 @@ record ProcessStat(
      * Whether a process without a visible environment may still have one: execve was replacing its memory at that
      * moment.
      */
-    boolean isReplacingItsProgram() {
+    public boolean isReplacingItsProgram() {
         return !isDead() && !isKernelThread && !(isStarted && hasNoEnvironment);
     }
 }

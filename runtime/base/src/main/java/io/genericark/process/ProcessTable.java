@@ -42,7 +42,7 @@ public final class ProcessTable {
         return Processes.CURRENT.all();
     }
 
-    static List<Entry> allInProc() {
+    public static List<Entry> allInProc() {
         List<Entry> found = new ArrayList<>();
         try (DirectoryStream<Path> directories = Files.newDirectoryStream(PROC, "[0-9]*")) {
             for (Path directory : directories) {
@@ -60,7 +60,7 @@ public final class ProcessTable {
         return Processes.CURRENT.read(pid);
     }
 
-    static Optional<Entry> readFromProc(long pid) {
+    public static Optional<Entry> readFromProc(long pid) {
         Path directory = PROC.resolve(Long.toString(pid));
         try {
             String stat = text(directory.resolve("stat"));

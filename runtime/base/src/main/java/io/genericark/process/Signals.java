@@ -62,7 +62,7 @@ public final class Signals {
     }
 
     /** Whether this user may signal a process; sends nothing. */
-    static boolean mayReach(long pid) {
+    public static boolean mayReach(long pid) {
         return kill(ordinary(pid), 0) == Delivery.SENT;
     }
 
@@ -86,7 +86,7 @@ public final class Signals {
     }
 
     /** kill(2). */
-    static Delivery kill(int target, Signal signal) {
+    public static Delivery kill(int target, Signal signal) {
         return kill(target, signal.number);
     }
 

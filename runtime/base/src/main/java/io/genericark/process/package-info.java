@@ -3,7 +3,7 @@
  * {@link io.genericark.process.Platform} and {@link io.genericark.process.MarkedProcesses} first.
  *
  * <ul>
- *   <li>{@link io.genericark.process.Platform}: what differs between Linux and Windows, whose classes are in {@code windows}.
+ *   <li>{@link io.genericark.process.Platform}: what differs between Linux and Windows, whose classes are in {@code linux} and {@code windows}.
  *   <li>{@link io.genericark.process.Boottime}: the clock of leases.
  *   <li>{@link io.genericark.process.Signals}: signals to processes and process groups.
  *   <li>{@link io.genericark.process.MarkedProcesses}: finds and kills what was started under a mark.
@@ -11,7 +11,6 @@
  *   <li>{@link io.genericark.process.ResidentMemory}: keeps node and guard from being paged out.
  *   <li>{@link io.genericark.process.ProcessTable}: all running processes, for kits that look for one.
  *   <li>{@link io.genericark.process.OwnEnvironment}: variables that programs we start must not get.
- *   <li>{@link io.genericark.process.UnixDatagrams}: datagrams to a Unix socket, such as that of systemd.
  *   <li>{@link io.genericark.process.ClassArchives}: class-data archives that let our JVMs start faster.
  *   <li>{@link io.genericark.process.ClassPath}: the jars that a node passes on to its children.
  *   <li>{@link io.genericark.process.TimeService}: whether the clock is synchronised.

@@ -1,7 +1,7 @@
 package io.genericark.guard;
 
-import io.genericark.process.ControlGroups;
 import io.genericark.process.ProcessMarker;
+import io.genericark.process.linux.ControlGroups;
 import io.genericark.release.Release;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;

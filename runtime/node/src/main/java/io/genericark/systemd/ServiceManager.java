@@ -1,7 +1,7 @@
 package io.genericark.systemd;
 
 import io.genericark.process.OwnEnvironment;
-import io.genericark.process.UnixDatagrams;
+import io.genericark.process.linux.UnixDatagrams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

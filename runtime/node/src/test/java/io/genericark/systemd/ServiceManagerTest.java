@@ -2,7 +2,7 @@ package io.genericark.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.process.UnixDatagrams;
+import io.genericark.process.linux.UnixDatagrams;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

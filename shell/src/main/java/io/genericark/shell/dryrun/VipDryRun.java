@@ -1,6 +1,6 @@
 package io.genericark.shell.dryrun;
 
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.plan.AppliedPlan;
 import io.genericark.aws.vip.plan.Plan;
 import io.genericark.aws.vip.plan.PlanRequest;

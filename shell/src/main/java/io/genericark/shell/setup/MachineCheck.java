@@ -2,8 +2,8 @@ package io.genericark.shell.setup;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
-import io.genericark.process.ControlGroupObstacle;
 import io.genericark.process.TimeService;
+import io.genericark.process.linux.ControlGroupObstacle;
 import io.genericark.shell.session.CommandFailure;
 import java.io.IOException;
 import java.net.DatagramSocket;

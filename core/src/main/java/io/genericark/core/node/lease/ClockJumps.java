@@ -1,7 +1,12 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.SoleVoter;
 
 /**
  * What a forward jump of the wall clock means. Either the clock was corrected, or the machine was paused and its boot-time clock did not
@@ -15,7 +20,7 @@ import io.genericark.core.Severity;
  * this process was stalled, too         they are released at once
  * </pre>
  */
-final class ClockJumps {
+public final class ClockJumps {
     /** How often a frozen node asks, so that one lost datagram does not stop its services. */
     private static final int ATTEMPTS = 4;
 
@@ -23,7 +28,7 @@ final class ClockJumps {
 
     private ClockJumps() {}
 
-    static void jumped(NodeStep step, long nanos) {
+    public static void jumped(NodeStep step, long nanos) {
         if (!step.keeps(Safeguard.STANDSTILLS_AGE_LEASE)) {
             return;
         }
@@ -68,12 +73,12 @@ final class ClockJumps {
     }
 
     /** True while frozen services may still be thawed. */
-    static boolean isAsking(NodeStep step) {
+    public static boolean isAsking(NodeStep step) {
         return step.now < step.lease.frozenUntilNanos();
     }
 
     /** True while a short lease says nothing about the voters: they have had no time to answer since the jump. */
-    static boolean isRecent(NodeStep step) {
+    public static boolean isRecent(NodeStep step) {
         var asked = step.asked.get(ASKED);
         return asked != null && step.now - asked < step.timing.heartbeatNanos();
     }
@@ -84,7 +89,7 @@ final class ClockJumps {
     }
 
     /** The guard thaws the services when it gets the new lease. */
-    static void thawWhenLeased(NodeStep step) {
+    public static void thawWhenLeased(NodeStep step) {
         if (step.lease.isFrozen() && step.lease.runs(step.now)) {
             step.lease = step.lease.frozenUntil(Lease.NONE);
             step.note(Severity.INFO, "a majority has renewed the lease of {}; its services continue", step.self);

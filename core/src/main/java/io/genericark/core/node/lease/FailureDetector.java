@@ -1,8 +1,15 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NackReason;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.PeerState;
+import io.genericark.core.node.Reachability;
 import io.genericark.core.rules.Membership;
 import io.genericark.core.state.ClusterNode;
 import java.util.ArrayList;
@@ -12,10 +19,10 @@ import java.util.TreeSet;
  * Sends heartbeats, acknowledges those of peers, suspects silent peers, and clears them when they are heard again. Reports the death of a peer
  * whose last will has arrived.
  */
-final class FailureDetector {
+public final class FailureDetector {
     private FailureDetector() {}
 
-    static void pass(NodeStep step) {
+    public static void pass(NodeStep step) {
         meetIncarnations(step);
         sendRound(step);
         reportDeaths(step);
@@ -64,7 +71,7 @@ final class FailureDetector {
     }
 
     /** Answers a heartbeat with an acknowledgement, which is a promise, or with the reason why there is none. */
-    static void heartbeat(NodeStep step, NodeEvent.HeartbeatReceived e) {
+    public static void heartbeat(NodeStep step, NodeEvent.HeartbeatReceived e) {
         if (!step.cluster.nodes().containsKey(e.from()) || e.from().equals(step.self)) {
             return;
         }
@@ -87,7 +94,7 @@ final class FailureDetector {
     }
 
     /** True when a majority of the voters, this node included, has answered a heartbeat of this node within the last lease time. */
-    static boolean isAnsweredByMajority(NodeStep step) {
+    public static boolean isAnsweredByMajority(NodeStep step) {
         var answering = step.cluster.nodes().keySet().stream()
                 .filter(id -> id.equals(step.self) || step.peer(id).answeredWithin(step.timing.leaseNanos(), step.now))
                 .count();
@@ -109,7 +116,7 @@ final class FailureDetector {
     }
 
     /** A will of an incarnation that this node does not know yet is dropped: the promises cover that one. */
-    static void lastWill(NodeStep step, NodeEvent.LastWillReceived e) {
+    public static void lastWill(NodeStep step, NodeEvent.LastWillReceived e) {
         step.peers.computeIfPresent(e.from(), (_, peer) -> peer.incarnation() == e.incarnation() ? peer.died() : peer);
     }
 
@@ -159,7 +166,7 @@ final class FailureDetector {
         }
     }
 
-    static long promiseNanos(NodeStep step) {
+    public static long promiseNanos(NodeStep step) {
         if (!step.keeps(Safeguard.PROMISE_COVERS_FENCE)) {
             return step.timing.leaseNanos();
         }

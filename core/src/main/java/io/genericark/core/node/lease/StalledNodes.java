@@ -1,7 +1,11 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
+import io.genericark.core.node.HealthReport;
+import io.genericark.core.node.LogHealth;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Candidates;
@@ -19,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A wrong report cannot give two owners: withholding an acknowledgement, and taking or not renewing the vote of the store, are always safe.
  */
-final class StalledNodes {
+public final class StalledNodes {
     private StalledNodes() {}
 
-    static void reported(NodeStep step, NodeEvent.HealthReported e) {
+    public static void reported(NodeStep step, NodeEvent.HealthReported e) {
         step.health.put(e.node(), new HealthReport(e.incarnation(), e.health(), step.now));
     }
 

@@ -1,12 +1,18 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.StoreState;
 import io.genericark.core.state.StoreVote;
 
 /** Applies the answers of the store, and pauses of this machine, to what the node knows about the vote. */
-final class StoreAnswers {
+public final class StoreAnswers {
     private static final Diagnostic OLDER_COPY = Diagnostic.error(
             "the store holds an older copy of its object",
             "the object was restored from an earlier version",
@@ -14,7 +20,7 @@ final class StoreAnswers {
 
     private StoreAnswers() {}
 
-    static void read(NodeStep step, NodeEvent.StoreRead e) {
+    public static void read(NodeStep step, NodeEvent.StoreRead e) {
         if (!isOfThisStore(step, e.store())) {
             return;
         }
@@ -33,7 +39,7 @@ final class StoreAnswers {
     }
 
     /** A write for the log, after the vote was given back, gives no lease. So it does not delay the rest of the vote, either. */
-    static void written(NodeStep step, NodeEvent.StoreWritten e) {
+    public static void written(NodeStep step, NodeEvent.StoreWritten e) {
         if (!isOfThisStore(step, e.store())) {
             return;
         }
@@ -55,11 +61,11 @@ final class StoreAnswers {
     }
 
     /** Has the object read at once. Another write may have been faster, perhaps one of this node: the object shows whose. */
-    static void refused(NodeStep step) {
+    public static void refused(NodeStep step) {
         step.store = step.store.with(step.store.contact().asked(Lease.NONE));
     }
 
-    static void writeFailed(NodeStep step, NodeEvent.StoreWriteFailed e) {
+    public static void writeFailed(NodeStep step, NodeEvent.StoreWriteFailed e) {
         if (!isOfThisStore(step, e.store())) {
             return;
         }
@@ -74,7 +80,7 @@ final class StoreAnswers {
         step.store = step.store.with(new StoreState.Writability(before.succeededNanos(), e.problem()));
     }
 
-    static void unreachable(NodeStep step, Diagnostic problem) {
+    public static void unreachable(NodeStep step, Diagnostic problem) {
         step.store = step.store.with(step.store.contact().failed(problem, step.now));
     }
 
@@ -110,7 +116,7 @@ final class StoreAnswers {
     }
 
     /** The clock may not have counted a pause: only what is written from now on gives a lease. */
-    static void paused(NodeStep step) {
+    public static void paused(NodeStep step) {
         withoutLease(step);
         step.store = step.store.resumed(step.now);
     }

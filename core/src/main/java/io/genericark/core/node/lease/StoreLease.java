@@ -1,7 +1,12 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.StoreState;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterStore;
 import io.genericark.core.state.MembershipState;
@@ -15,7 +20,7 @@ import java.util.stream.Stream;
  * <p>The vote belongs to one process, or it rests. It is taken from rest at once; from another process, even one of the same name, only
  * after a whole promise in which that one has not written it. It is given back in three steps: the log knows, the lease by it ends, the object says so.
  */
-final class StoreLease {
+public final class StoreLease {
     /** A majority that has not acknowledged for so many heartbeats may be gone. */
     private static final int MISSED_HEARTBEATS = 3;
 
@@ -26,7 +31,7 @@ final class StoreLease {
 
     private StoreLease() {}
 
-    static void pass(NodeStep step) {
+    public static void pass(NodeStep step) {
         var store = step.cluster.store();
         if (store == null) {
             return;
@@ -89,7 +94,7 @@ final class StoreLease {
     }
 
     /** The end of the lease that the vote gives, together with the nodes that have acknowledged a round. */
-    static long untilNanos(NodeStep step) {
+    public static long untilNanos(NodeStep step) {
         var store = step.cluster.store();
         var from = step.store.leasedNanos();
         if (store == null || from == Lease.NONE) {
@@ -105,7 +110,7 @@ final class StoreLease {
     }
 
     /** Remembers that a majority acknowledged a round without the store. */
-    static void acknowledged(NodeStep step, Lease.Round round) {
+    public static void acknowledged(NodeStep step, Lease.Round round) {
         step.store = step.store.with(step.store.acknowledged().with(round.sentNanos(), gapNanos(step)));
     }
 
@@ -267,7 +272,7 @@ final class StoreLease {
     }
 
     private static boolean hasService(NodeStep step) {
-        return step.activity == Activity.HOLDING && NodeLifecycle.ownsSomething(step);
+        return step.activity == Activity.HOLDING && step.ownsSomething();
     }
 
     private static boolean arePromisesOver(NodeStep step) {
@@ -296,10 +301,7 @@ final class StoreLease {
     /** True when this node has released everything and will get nothing more. */
     private static boolean isLeaving(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
-        return node != null
-                && node.presence() == MembershipState.LEAVING
-                && step.isCurrent()
-                && !NodeLifecycle.ownsSomething(step);
+        return node != null && node.presence() == MembershipState.LEAVING && step.isCurrent() && !step.ownsSomething();
     }
 
     /** A node that is lost and has not heard of it would take a resting vote, and act by what it knows. */
@@ -314,7 +316,7 @@ final class StoreLease {
     }
 
     /** True when the nodes that stay have a majority after this one has left, or had time to take the vote. */
-    static boolean mayLeave(NodeStep step) {
+    public static boolean mayLeave(NodeStep step) {
         var store = step.cluster.store();
         if (store == null
                 || isMajorityStaying(step)

@@ -1,7 +1,10 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.StoreState;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterStore;
 import io.genericark.core.state.StoreProblems;

@@ -1,7 +1,26 @@
-package io.genericark.core.node;
+package io.genericark.core.node.machine;
 
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Divergence;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.NackReason;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.PeerState;
+import io.genericark.core.node.Timetable;
+import io.genericark.core.node.lease.ClockJumps;
+import io.genericark.core.node.lease.FailureDetector;
+import io.genericark.core.node.lease.StalledNodes;
+import io.genericark.core.node.lease.StoreAnswers;
+import io.genericark.core.node.resources.ActionOutcomes;
+import io.genericark.core.node.resources.DrillEvents;
+import io.genericark.core.node.resources.ResourceReconciler;
+import io.genericark.core.node.resources.ResourceRemoval;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Scope;
 import java.util.ArrayList;

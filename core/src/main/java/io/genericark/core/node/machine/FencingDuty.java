@@ -1,7 +1,13 @@
-package io.genericark.core.node;
+package io.genericark.core.node.machine;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.FencingOrder;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.NodeView;
 import io.genericark.core.rules.Fences;
 import io.genericark.core.rules.FencingNeed;
 import io.genericark.core.state.Fence;

@@ -1,8 +1,20 @@
-package io.genericark.core.node;
+package io.genericark.core.node.machine;
 
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Divergence;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.SoleVoter;
+import io.genericark.core.node.lease.ClockJumps;
+import io.genericark.core.node.lease.FailureDetector;
+import io.genericark.core.node.lease.StoreLease;
+import io.genericark.core.node.resources.Adoption;
+import io.genericark.core.node.resources.UnprotectedStop;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.rules.Fences;
 import io.genericark.core.rules.UnprotectedServices;
@@ -141,15 +153,11 @@ final class NodeLifecycle {
             }
         } else if (!UnprotectedStop.removed(step).isEmpty()) {
             UnprotectedStop.tellReleased(step, UnprotectedStop.removed(step));
-        } else if (step.activity == Activity.UNPROTECTED && ownsSomething(step)) {
+        } else if (step.activity == Activity.UNPROTECTED && step.ownsSomething()) {
             UnprotectedStop.tellNeverStarted(step);
-        } else if (!ownsSomething(step) && !Elections.isAnswerDue(step.cluster, node) && StoreLease.mayLeave(step)) {
+        } else if (!step.ownsSomething() && !Elections.isAnswerDue(step.cluster, node) && StoreLease.mayLeave(step)) {
             step.ask(new Command.Leave(step.self, step.incarnation));
         }
-    }
-
-    static boolean ownsSomething(NodeStep step) {
-        return step.cluster.placements().values().stream().anyMatch(p -> p.isOwnedBy(step.self, step.incarnation));
     }
 
     /** True when this node has released everything, or left it running, and has had no lease for longer than a majority needs to notice that. */

@@ -1,7 +1,16 @@
-package io.genericark.core.node;
+package io.genericark.core.node.machine;
 
 import io.genericark.core.Pass;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.ActionIndex;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.SoleVoter;
+import io.genericark.core.node.StepResult;
+import io.genericark.core.node.lease.FailureDetector;
+import io.genericark.core.node.lease.StoreLease;
+import io.genericark.core.node.resources.ResourceReconciler;
 import io.genericark.core.state.Scope;
 
 /**
@@ -11,11 +20,11 @@ import io.genericark.core.state.Scope;
  * view, in this order: release when the lease is over ({@link NodeLifecycle}), heartbeats and suspicions
  * ({@link FailureDetector}), the vote of the store ({@link StoreLease}), resources ({@link ResourceReconciler}), retries ({@link RetryTimers}), the releases of lost
  * owners ({@link ReleaseTimers}), lost nodes to be shut down ({@link FencingDuty}), decisions that wait ({@link CountdownTimers}), and a report of this node's kits when the state differs from them. Only the hierarchies
- * that the event or the time can affect are visited ({@link ReconcileQueue}). Called by one thread.
+ * that the event or the time can affect are visited ({@code ReconcileQueue}). Called by one thread.
  * The caller performs the effects in order and calls again at {@link StepResult#wakeAtNanos()} at the latest.
  */
 public final class NodeMachine {
-    /** A safety net: a hierarchy that the {@link ReconcileQueue} has missed waits no longer than this. */
+    /** A safety net: a hierarchy that the {@code ReconcileQueue} has missed waits no longer than this. */
     private static final int HEARTBEATS_PER_FULL_PASS = 8;
 
     private NodeMachine() {}

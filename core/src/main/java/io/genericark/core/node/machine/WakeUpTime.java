@@ -1,4 +1,9 @@
-package io.genericark.core.node;
+package io.genericark.core.node.machine;
+
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.PeerState;
+import io.genericark.core.node.lease.FailureDetector;
 
 /** The latest time for the next step of a node. */
 final class WakeUpTime {

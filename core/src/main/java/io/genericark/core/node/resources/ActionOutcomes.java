@@ -1,5 +1,10 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.ActionResult;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
@@ -32,10 +37,10 @@ import java.util.TreeMap;
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
  * deadline has TIMED_OUT.
  */
-final class ActionOutcomes {
+public final class ActionOutcomes {
     private ActionOutcomes() {}
 
-    static void finished(NodeStep step, List<NodeEvent.ActionFinished> answers) {
+    public static void finished(NodeStep step, List<NodeEvent.ActionFinished> answers) {
         var byTag = new TreeMap<Tag, NodeEvent.ActionFinished>();
         for (var answer : answers) {
             var tag = step.actions.running().get(answer.actionId());
@@ -188,7 +193,7 @@ final class ActionOutcomes {
                 .failed(action, reason);
     }
 
-    static void kitHostDied(NodeStep step, String reason) {
+    public static void kitHostDied(NodeStep step, String reason) {
         for (var entry : step.locals.snapshot().entrySet()) {
             var running = entry.getValue().running();
             var resource = step.cluster.resources().get(entry.getKey());

@@ -1,5 +1,14 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.UnprotectedState;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.lease.FailureDetector;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -23,31 +32,24 @@ import io.genericark.core.state.NodeMode;
  * Until the log has placed it here again, no other node starts it, even if this one is lost once more. From then on it runs only under the
  * lease. Each resource is checked and, if it has ended meanwhile, restored.
  */
-final class Adoption {
+public final class Adoption {
     /** When the log does not show in this time what runs here, it is the log of another cluster. */
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     private Adoption() {}
 
-    static void begin(NodeStep step, long index) {
-        step.activity = Activity.UNPROTECTED;
-        step.unprotected = new UnprotectedState(index, step.now);
-        step.note(Severity.INFO, "{} is starting, and takes over the services that were left running", step.self);
-        step.emit(new Effect.LeaveRunning(index));
-    }
-
     /** True when the cluster keeps services for this node that have no lease. */
-    static boolean isPending(NodeStep step) {
+    public static boolean isPending(NodeStep step) {
         return !UnprotectedServices.on(step.cluster, step.self).isEmpty();
     }
 
     /** True when a lease may protect them from now on. */
-    static boolean isReady(NodeStep step) {
+    public static boolean isReady(NodeStep step) {
         return step.activity == Activity.UNPROTECTED && step.wish == NodeView.Wish.RUN && isPending(step);
     }
 
     /** True when this node holds a lease for them, and the log is about to say so. */
-    static boolean isUnderWay(NodeStep step) {
+    public static boolean isUnderWay(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         return step.activity == Activity.HOLDING
                 && node != null
@@ -56,7 +58,7 @@ final class Adoption {
     }
 
     /** What the cluster does not keep for this node, another node may start. */
-    static void pass(NodeStep step) {
+    public static void pass(NodeStep step) {
         if (step.activity != Activity.UNPROTECTED) {
             return;
         }

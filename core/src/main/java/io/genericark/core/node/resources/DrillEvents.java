@@ -1,13 +1,16 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
 import io.genericark.core.resource.Action;
 
 /** What a drill changes in a node's knowledge of a resource. */
-final class DrillEvents {
+public final class DrillEvents {
     private DrillEvents() {}
 
     /** Only a resource that is idle, and has been in service since before the fault: so a repeated event fails it once. */
-    static void failCheck(NodeStep step, NodeEvent.CheckFailedForDrill e) {
+    public static void failCheck(NodeStep step, NodeEvent.CheckFailedForDrill e) {
         step.locals.computeIfPresent(
                 e.tag(),
                 (_, local) -> local.running() == null
@@ -18,7 +21,7 @@ final class DrillEvents {
     }
 
     /** A resource that is still failed keeps its count, which also says that no recover is left. */
-    static void forgetRecoveries(NodeStep step, NodeEvent.DrillFaultEnded e) {
+    public static void forgetRecoveries(NodeStep step, NodeEvent.DrillFaultEnded e) {
         step.locals.computeIfPresent(
                 e.tag(),
                 (_, local) -> local.state() instanceof LocalState.Failed

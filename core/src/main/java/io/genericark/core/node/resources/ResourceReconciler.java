@@ -1,11 +1,20 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
 import io.genericark.core.Message;
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.ReconcileQueue;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.node.BusyHierarchies.Course;
+import io.genericark.core.node.resources.BusyHierarchies.Course;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
@@ -19,7 +28,7 @@ import io.genericark.core.state.NodeMode;
 import java.util.List;
 
 /** Brings the hierarchies that this node owns to their desired state: children are restored first, parents are removed first. */
-final class ResourceReconciler {
+public final class ResourceReconciler {
     /** After this time in service a hierarchy counts as stable, and old failures are forgotten. */
     static final long STABLE_NANOS = 600_000_000_000L;
 
@@ -31,13 +40,15 @@ final class ResourceReconciler {
 
     private ResourceReconciler() {}
 
-    static void pass(NodeStep step) {
+    public static void pass(NodeStep step) {
         if (step.activity != Activity.HOLDING || step.lease.isFrozen()) {
             step.queue = ReconcileQueue.EMPTY;
             return;
         }
         OrderlyRemoval.pass(step);
-        for (var hierarchy : ReconcileQueue.take(step)) {
+        var conditions = new ReconcileQueue.Conditions(step.incarnation, step.releaseNumber, step.timing, step.unprotected,
+                OrderlyRemoval.isDue(step), UnprotectedStop.isIntended(step), UnprotectedStop.isOverdue(step));
+        for (var hierarchy : ReconcileQueue.take(step, conditions)) {
             if (step.activity == Activity.HOLDING) {
                 ReconcileQueue.visit(step, hierarchy, () -> reconcile(step, hierarchy));
             }
@@ -170,7 +181,7 @@ final class ResourceReconciler {
     }
 
     /** Ignored unless the recover can start at once: nothing is left pending for the end of a maintenance. */
-    static void requestRepair(NodeStep step, Tag tag) {
+    public static void requestRepair(NodeStep step, Tag tag) {
         var resource = step.cluster.resources().get(tag);
         var local = step.local(tag);
         if (resource != null

@@ -1,5 +1,12 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -22,7 +29,7 @@ import io.genericark.core.state.Hierarchies;
  *
  * A hierarchy with a BLOCKED resource stays where it is: the other nodes must not start what may still run here.
  */
-final class ResourceRemoval {
+public final class ResourceRemoval {
     private ResourceRemoval() {}
 
     static void takeOut(NodeStep step, Resource resource, LocalResource local, Placement placement) {
@@ -58,7 +65,7 @@ final class ResourceRemoval {
     }
 
     /** When a hierarchy is placed here again, marks as blocked what this node, or an earlier incarnation, could not release of it. */
-    static void adoptUnreleased(NodeStep step) {
+    public static void adoptUnreleased(NodeStep step) {
         for (var hierarchy : step.changed.withPlacement(
                 step.cluster, p -> !p.release().blocked().isEmpty())) {
             var placement = step.cluster.placementOf(hierarchy.key());
@@ -128,7 +135,7 @@ final class ResourceRemoval {
      * The guard has released everything that it could find. It may be unable to find what a failed remove left, so that
      * resource stays blocked while this node owns it.
      */
-    static LocalResource afterRelease(NodeStep step, Tag tag, LocalResource local) {
+    public static LocalResource afterRelease(NodeStep step, Tag tag, LocalResource local) {
         var placement = step.cluster.placementOf(tag);
         var isUnsolved = local.state() instanceof LocalState.Blocked
                 || local.state() instanceof LocalState.Forced
@@ -141,7 +148,7 @@ final class ResourceRemoval {
         return LocalResource.out("released: " + step.activityReason);
     }
 
-    static void forced(NodeStep step, NodeEvent.ForceRemoveFinished e) {
+    public static void forced(NodeStep step, NodeEvent.ForceRemoveFinished e) {
         if (step.activity == Activity.LETTING_GO) {
             step.askToRelease(); // its release steps may have kept the release from succeeding
             return;

@@ -1,5 +1,7 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeStep;
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;

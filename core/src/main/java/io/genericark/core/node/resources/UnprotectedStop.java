@@ -1,5 +1,13 @@
-package io.genericark.core.node;
+package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.UnprotectedState;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -27,13 +35,13 @@ import java.util.TreeSet;
  *
  * So the guard can end them at any time before the log keeps other nodes from starting them.
  */
-final class UnprotectedStop {
+public final class UnprotectedStop {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private UnprotectedStop() {}
 
     /** True while this node is stopping and may still leave its services running. */
-    static boolean isPending(NodeStep step) {
+    public static boolean isPending(NodeStep step) {
         return isIntended(step) && isAnythingHere(step) && !(isOverdue(step) && isStuck(step));
     }
 
@@ -75,7 +83,7 @@ final class UnprotectedStop {
         return step.locals.values().stream().anyMatch(local -> !local.isOut());
     }
 
-    static void ask(NodeStep step) {
+    public static void ask(NodeStep step) {
         if (step.unprotected.sinceNanos() == Lease.NONE) {
             step.unprotected = step.unprotected.since(step.now);
         }
@@ -132,7 +140,7 @@ final class UnprotectedStop {
     }
 
     /** As soon as the log says that they are left running, the guard may do so. */
-    static void pass(NodeStep step) {
+    public static void pass(NodeStep step) {
         if (step.wish != NodeView.Wish.STOP
                 || step.activity != Activity.HOLDING
                 || step.lease.isFrozen()
@@ -172,7 +180,7 @@ final class UnprotectedStop {
     }
 
     /** This process was given hierarchies, but never had a lease to start them. It stops again, and what was left running goes on. */
-    static void tellNeverStarted(NodeStep step) {
+    public static void tellNeverStarted(NodeStep step) {
         for (var hierarchy : Hierarchies.all(step.cluster)) {
             var placement = step.cluster.placementOf(hierarchy.key());
             if (placement.isOwnedBy(step.self, step.incarnation)
@@ -185,7 +193,7 @@ final class UnprotectedStop {
     }
 
     /** What the log calls left running, although this process has removed it. Of what it has never handled, it knows nothing. */
-    static List<Hierarchy> removed(NodeStep step) {
+    public static List<Hierarchy> removed(NodeStep step) {
         return UnprotectedServices.on(step.cluster, step.self).stream()
                 .filter(h -> h.members().stream().anyMatch(step.locals::containsKey) && BusyHierarchies.isOut(step, h))
                 .filter(h ->
@@ -194,7 +202,7 @@ final class UnprotectedStop {
     }
 
     /** The log says that they are left running, but this node has stopped them. */
-    static void tellReleased(NodeStep step, List<Hierarchy> stopped) {
+    public static void tellReleased(NodeStep step, List<Hierarchy> stopped) {
         for (var hierarchy : stopped) {
             var epoch = step.cluster.placementOf(hierarchy.key()).epoch();
             step.ask(new Command.Released(step.self, step.incarnation, epoch, hierarchy.key()));

@@ -1,4 +1,4 @@
-package io.genericark.core.node;
+package io.genericark.core.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,12 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.node.StepResult;
+import io.genericark.core.node.machine.NodeMachine;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.core.state.StoreTiming;

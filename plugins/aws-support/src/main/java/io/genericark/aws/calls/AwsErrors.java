@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import static io.genericark.api.KitException.Kind.BROKEN;
 import static io.genericark.api.KitException.Kind.DENIED;
@@ -7,7 +7,7 @@ import static io.genericark.api.KitException.Kind.TRANSIENT;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.AwsCall.Effect;
+import io.genericark.aws.calls.AwsCall.Effect;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -102,7 +102,7 @@ public final class AwsErrors {
     }
 
     /** Whether a failure is only throttling, which passes by itself. */
-    static boolean isThrottled(KitException failure) {
+    public static boolean isThrottled(KitException failure) {
         return failure.getCause() instanceof AwsServiceException error
                 && (THROTTLED.contains(codeOf(error)) || saysThrottled(error));
     }

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;

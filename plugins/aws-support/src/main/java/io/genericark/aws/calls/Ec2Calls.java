@@ -1,7 +1,8 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.network.EniId;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Filter;

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class Parallel {
 
     /** Below EC2's burst limit of 50 mutating calls, so that one takeover does not throttle itself. */
-    static final int WIDTH = 16;
+    public static final int WIDTH = 16;
 
     /** The reason for parts that were still running when the action ended. */
-    static final String TIME_IS_UP = "the action ran out of time";
+    public static final String TIME_IS_UP = "the action ran out of time";
 
     private Parallel() {}
 
@@ -64,12 +64,12 @@ public final class Parallel {
     }
 
     /** Whether a part failed only because time ran out. */
-    static boolean isCutOff(KitException failure) {
+    public static boolean isCutOff(KitException failure) {
         return failure.why().equals(TIME_IS_UP);
     }
 
     /** Why a finished part has no result. */
-    static KitException failure(Future<?> finished, String name) {
+    public static KitException failure(Future<?> finished, String name) {
         if (finished.state() == Future.State.CANCELLED) {
             return new KitException(Kind.TRANSIENT, name + " did not finish", TIME_IS_UP, "");
         }

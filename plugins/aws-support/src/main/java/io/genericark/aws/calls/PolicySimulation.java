@@ -1,9 +1,9 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.AwsClients.Place;
+import io.genericark.aws.calls.AwsClients.Place;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

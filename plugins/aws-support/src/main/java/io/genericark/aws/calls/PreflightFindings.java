@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
@@ -14,7 +14,7 @@ public final class PreflightFindings {
     private PreflightFindings() {}
 
     /** A failed read: nothing else could be checked. */
-    static Finding unseen(KitException e) {
+    public static Finding unseen(KitException e) {
         return refused(e.what(), Severity.ERROR, e);
     }
 

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import java.io.IOException;
 import java.net.InetAddress;

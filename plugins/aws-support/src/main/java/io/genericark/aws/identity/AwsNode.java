@@ -1,9 +1,16 @@
-package io.genericark.aws;
+package io.genericark.aws.identity;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Preflight.Finding;
-import io.genericark.aws.NodeSettings.InterfaceName;
+import io.genericark.aws.calls.AwsClients;
+import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.PolicySimulation;
+import io.genericark.aws.calls.Role;
+import io.genericark.aws.identity.NodeSettings.InterfaceName;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;

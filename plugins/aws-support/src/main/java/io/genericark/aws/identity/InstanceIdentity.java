@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.identity;
 
 /**
  * The identity of this EC2 instance, from its metadata service. It does not change while the instance runs.

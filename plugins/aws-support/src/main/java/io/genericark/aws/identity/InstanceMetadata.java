@@ -1,7 +1,9 @@
-package io.genericark.aws;
+package io.genericark.aws.identity;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

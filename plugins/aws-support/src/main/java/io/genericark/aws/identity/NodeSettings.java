@@ -1,8 +1,11 @@
-package io.genericark.aws;
+package io.genericark.aws.identity;
 
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.api.Parameters;
+import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.Endpoints;
+import io.genericark.aws.network.EniId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

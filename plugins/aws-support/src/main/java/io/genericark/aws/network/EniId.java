@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.network;
 
 /** The id of an elastic network interface, {@code eni-...}. */
 public record EniId(String value) {

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.network;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.network;
 
 import java.net.InetAddress;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.network;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.AwsClients.Place;
+import io.genericark.aws.calls.AwsClients.Place;
 import io.genericark.aws.standin.SampleNodes;
 import io.genericark.aws.standin.SimUnderTest;
 import java.time.Duration;

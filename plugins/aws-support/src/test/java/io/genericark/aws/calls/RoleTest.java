@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.AwsClients.Place;
+import io.genericark.aws.calls.AwsClients.Place;
 import io.genericark.aws.standin.AwsUnderTest.Trouble;
 import io.genericark.aws.standin.SampleNodes;
 import io.genericark.aws.standin.SimUnderTest;

@@ -1,10 +1,11 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.ToyKit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.genericark.aws;
+package io.genericark.aws.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -7,7 +7,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
-import io.genericark.aws.AwsClients.Place;
+import io.genericark.aws.calls.AwsClients.Place;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

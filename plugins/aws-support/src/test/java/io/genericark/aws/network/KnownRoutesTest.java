@@ -1,8 +1,8 @@
-package io.genericark.aws;
+package io.genericark.aws.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.aws.KnownRoutes.VipRoute;
+import io.genericark.aws.network.KnownRoutes.VipRoute;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.ScriptLibrary;
-import io.genericark.aws.AwsClients;
+import io.genericark.aws.calls.AwsClients;
 import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.world.AwsWorld;

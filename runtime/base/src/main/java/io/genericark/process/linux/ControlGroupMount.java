@@ -1,5 +1,6 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.Signals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

@@ -1,5 +1,6 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,5 +1,12 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.FileAccess;
+import io.genericark.process.Libc;
+import io.genericark.process.LocalSockets;
+import io.genericark.process.Platform;
+import io.genericark.process.ProcessGroups;
+import io.genericark.process.Processes;
+import io.genericark.process.Services;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -10,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Linux. */
-final class Linux implements Platform {
+public final class Linux implements Platform {
     private static final int CLOCK_BOOTTIME = 7;
 
     @Override

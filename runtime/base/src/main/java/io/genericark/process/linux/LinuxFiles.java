@@ -1,5 +1,7 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.Account;
+import io.genericark.process.FileAccess;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;

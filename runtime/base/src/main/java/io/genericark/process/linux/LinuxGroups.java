@@ -1,6 +1,11 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.Boottime;
 import io.genericark.process.MarkedProcesses.Killed;
+import io.genericark.process.NewProcesses;
+import io.genericark.process.ProcessGroups;
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,11 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessExits;
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessTable;
+import io.genericark.process.Processes;
+import io.genericark.process.Signals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,8 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.Platform;
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

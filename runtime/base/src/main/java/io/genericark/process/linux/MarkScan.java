@@ -1,5 +1,8 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.NewProcesses;
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessStat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -14,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * One scan of all processes. Blocks for a few milliseconds, and a little longer for each process whose memory is locked: the kernel blocks
  * readers of its environment, for example as long as it waits for a dead file system. The other processes are scanned meanwhile.
  */
-final class MarkScan {
+public final class MarkScan {
 
     /**
      * The result of a scan.
@@ -22,7 +25,7 @@ final class MarkScan {
      * @param found processes that carry all marks
      * @param undecided processes that cannot be decided now
      */
-    record Result(List<Long> found, List<Long> undecided) {}
+    public record Result(List<Long> found, List<Long> undecided) {}
 
     /** How long one process may keep a scan waiting. */
     static final long PATIENCE_NANOS = 50_000_000;
@@ -39,16 +42,16 @@ final class MarkScan {
         this.pids = pids;
     }
 
-    static Result of(Collection<ProcessMarker> marks) {
+    public static Result of(Collection<ProcessMarker> marks) {
         return of(marks, NewProcesses.ALL);
     }
 
-    static Result of(Collection<ProcessMarker> marks, NewProcesses candidates) {
+    public static Result of(Collection<ProcessMarker> marks, NewProcesses candidates) {
         Path proc = Path.of("/proc");
         return of(proc, marks, candidates.among(pids(proc)));
     }
 
-    static Result of(Path proc, Collection<ProcessMarker> marks) {
+    public static Result of(Path proc, Collection<ProcessMarker> marks) {
         return of(proc, marks, pids(proc));
     }
 

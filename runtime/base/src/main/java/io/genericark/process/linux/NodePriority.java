@@ -1,5 +1,7 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.Libc;
+import io.genericark.process.ProcessStat;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;

@@ -1,5 +1,8 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessStat;
+import io.genericark.process.Signals;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

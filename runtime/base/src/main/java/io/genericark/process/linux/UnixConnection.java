@@ -1,5 +1,7 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.LocalSockets;
+import io.genericark.process.SocketPeer;
 import java.io.IOException;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;

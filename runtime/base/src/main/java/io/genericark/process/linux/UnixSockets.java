@@ -1,5 +1,6 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
+import io.genericark.process.LocalSockets;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;

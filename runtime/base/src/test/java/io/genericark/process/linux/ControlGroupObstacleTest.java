@@ -1,4 +1,4 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,11 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.process.MarkedProcesses;
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

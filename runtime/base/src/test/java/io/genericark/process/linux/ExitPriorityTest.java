@@ -1,4 +1,4 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
 import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;

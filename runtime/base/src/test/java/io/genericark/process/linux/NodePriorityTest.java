@@ -1,9 +1,10 @@
-package io.genericark.process;
+package io.genericark.process.linux;
 
 import static io.genericark.testing.Prerequisites.require;
 import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.process.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

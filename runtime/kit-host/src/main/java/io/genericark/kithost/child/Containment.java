@@ -1,9 +1,9 @@
 package io.genericark.kithost.child;
 
 import io.genericark.kitclient.protocol.MarkedContext;
-import io.genericark.process.ControlGroups;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Processes;
+import io.genericark.process.linux.ControlGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.genericark.kithost.child;
 
 import io.genericark.process.Boottime;
-import io.genericark.process.LoginScopes;
+import io.genericark.process.linux.LoginScopes;
 import java.util.concurrent.locks.LockSupport;
 
 /**

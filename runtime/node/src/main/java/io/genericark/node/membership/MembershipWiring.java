@@ -8,7 +8,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.node.Activity;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
-import io.genericark.core.node.StoreStatus;
+import io.genericark.core.node.lease.StoreStatus;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;

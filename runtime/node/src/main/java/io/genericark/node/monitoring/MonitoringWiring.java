@@ -12,7 +12,7 @@ import io.genericark.node.execution.NodeExecutor;
 import io.genericark.node.membership.PeerVersions;
 import io.genericark.node.membership.UpgradeProgress;
 import io.genericark.node.stall.StallMonitor;
-import io.genericark.process.ControlGroupObstacle;
+import io.genericark.process.linux.ControlGroupObstacle;
 import java.util.List;
 import java.util.function.Supplier;
 

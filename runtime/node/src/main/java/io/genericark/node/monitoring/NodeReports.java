@@ -10,7 +10,7 @@ import io.genericark.core.node.Lease;
 import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeView;
-import io.genericark.core.node.StoreStatus;
+import io.genericark.core.node.lease.StoreStatus;
 import io.genericark.heartbeat.PathStatistics;
 import io.genericark.node.membership.PeerVersions;
 import io.genericark.store.voter.PeerId;

@@ -1,6 +1,6 @@
 package io.genericark.shell.command.vip;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.PortRange;
 import io.genericark.aws.vip.walk.Clients;
 import io.genericark.aws.vip.walk.ReachabilityCheck;

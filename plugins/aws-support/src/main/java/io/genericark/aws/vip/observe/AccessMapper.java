@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.observe;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Names;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.Names;
 import io.genericark.aws.vip.topology.AccessRules.DirectConnectAssociation;
 import io.genericark.aws.vip.topology.NetworkAcl;
 import io.genericark.aws.vip.topology.Place;

@@ -1,12 +1,12 @@
 package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.CallBounds;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.EniId;
-import io.genericark.aws.Parallel;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.CallBounds;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.Parallel;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.AccessRules.DirectConnectAssociation;
 import io.genericark.aws.vip.topology.AccessRules.Kind;

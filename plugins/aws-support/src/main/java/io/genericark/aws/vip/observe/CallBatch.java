@@ -2,7 +2,7 @@ package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.Parallel;
+import io.genericark.aws.calls.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.AwsCall;
-import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.calls.AwsCall;
+import io.genericark.aws.calls.Ec2Calls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.observe;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.CallBatch.Reply;
 import io.genericark.aws.vip.observe.ObservationRequest.NodeNames;
 import io.genericark.aws.vip.topology.Eni;

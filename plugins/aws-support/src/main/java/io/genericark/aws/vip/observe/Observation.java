@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.observe;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.KnownRoutes.VipRoute;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.KnownRoutes.VipRoute;
 import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Place;

@@ -1,8 +1,8 @@
 package io.genericark.aws.vip.observe;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
-import io.genericark.aws.Role;
+import io.genericark.aws.calls.Role;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

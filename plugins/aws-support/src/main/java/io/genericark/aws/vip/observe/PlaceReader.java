@@ -1,8 +1,8 @@
 package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.Ec2Calls;
-import io.genericark.aws.EniId;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Eni;

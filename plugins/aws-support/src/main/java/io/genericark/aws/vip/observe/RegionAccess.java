@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.observe;
 
-import io.genericark.aws.Role;
+import io.genericark.aws.calls.Role;
 import java.util.Optional;
 
 /**

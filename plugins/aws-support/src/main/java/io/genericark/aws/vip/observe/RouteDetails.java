@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.CallBatch.Reply;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.Role;
+import io.genericark.aws.calls.Role;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.Observation.Link;
 import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;

@@ -2,7 +2,7 @@ package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.Ec2Calls;
+import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;
 import io.genericark.aws.vip.observe.PlaceReader.Result;

@@ -1,10 +1,10 @@
 package io.genericark.aws.vip.observe;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
-import io.genericark.aws.Names;
-import io.genericark.aws.VpcBlocks;
-import io.genericark.aws.VpcRoute;
+import io.genericark.aws.calls.VpcRoute;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.Names;
+import io.genericark.aws.network.VpcBlocks;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Attachment.Kind;
 import io.genericark.aws.vip.topology.Attachment.Side;

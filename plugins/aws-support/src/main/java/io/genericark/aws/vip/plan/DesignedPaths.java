@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.plan;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Firewalls;

@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.plan;
 
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.topology.AttachmentId;
 import io.genericark.aws.vip.topology.TgwId;
 
@@ -8,7 +8,7 @@ import io.genericark.aws.vip.topology.TgwId;
 public sealed interface NextHop {
 
     /** The interface of the active node, or of an appliance on the way there. */
-    record ToEni(EniId eni) implements NextHop {
+    public record ToEni(EniId eni) implements NextHop {
         @Override
         public String toString() {
             return eni.value();
@@ -16,7 +16,7 @@ public sealed interface NextHop {
     }
 
     /** A firewall endpoint of the same VPC. */
-    record ToEndpoint(String endpoint) implements NextHop {
+    public record ToEndpoint(String endpoint) implements NextHop {
         @Override
         public String toString() {
             return endpoint;
@@ -24,7 +24,7 @@ public sealed interface NextHop {
     }
 
     /** A transit gateway that the VPC is attached to. */
-    record ToTgw(TgwId tgw) implements NextHop {
+    public record ToTgw(TgwId tgw) implements NextHop {
         @Override
         public String toString() {
             return tgw.value();
@@ -32,7 +32,7 @@ public sealed interface NextHop {
     }
 
     /** A peering, or the attachment of a firewall or of the active node's VPC. */
-    record ToAttachment(AttachmentId attachment) implements NextHop {
+    public record ToAttachment(AttachmentId attachment) implements NextHop {
         @Override
         public String toString() {
             return attachment.value();

@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.plan;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.genericark.aws.vip.plan;
 
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Place;
 import io.genericark.aws.vip.topology.TableId;

@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.plan;
 
 import io.genericark.aws.Change.Necessity;
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.plan.Scope.Missing;
 import io.genericark.aws.vip.plan.VipChange.RouteChange;
 import io.genericark.aws.vip.topology.Destination;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.plan.Scope;
 import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.Topology;

@@ -1,8 +1,8 @@
 package io.genericark.aws.vip.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.AttachmentId;
 import io.genericark.aws.vip.topology.Destination;

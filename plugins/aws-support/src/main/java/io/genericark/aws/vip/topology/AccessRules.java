@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.topology;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;

@@ -29,7 +29,7 @@ public sealed interface Attachment {
      * @param account the owner of the VPC, if that is known
      * @param applianceMode empty if it is not known
      */
-    record ToVpc(
+    public record ToVpc(
             AttachmentId id,
             TgwId tgw,
             VpcId vpc,
@@ -66,7 +66,7 @@ public sealed interface Attachment {
      *
      * @param state the worse one, if the two sides report different states
      */
-    record Peering(AttachmentId id, Side requester, Side accepter, State state) implements Attachment {
+    public record Peering(AttachmentId id, Side requester, Side accepter, State state) implements Attachment {
         @Override
         public List<TgwId> gateways() {
             return List.of(requester.tgw(), accepter.tgw());
@@ -86,7 +86,7 @@ public sealed interface Attachment {
      *
      * @param resource its id as AWS writes it
      */
-    record End(AttachmentId id, TgwId tgw, Kind kind, String resource, State state) implements Attachment {
+    public record End(AttachmentId id, TgwId tgw, Kind kind, String resource, State state) implements Attachment {
         @Override
         public List<TgwId> gateways() {
             return List.of(tgw);

@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.topology;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import java.util.List;
 
 /** The destination of a route. */
@@ -17,7 +17,7 @@ public sealed interface Destination {
     List<CidrBlock> blocks();
 
     /** One block of addresses. */
-    record Block(CidrBlock block) implements Destination {
+    public record Block(CidrBlock block) implements Destination {
         @Override
         public List<CidrBlock> blocks() {
             return List.of(block);
@@ -39,7 +39,7 @@ public sealed interface Destination {
      *
      * @param id {@code pl-...}
      */
-    record PrefixList(String id, List<CidrBlock> entries) implements Destination {
+    public record PrefixList(String id, List<CidrBlock> entries) implements Destination {
         /** Copies. */
         public PrefixList {
             entries = List.copyOf(entries);

@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.topology;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.Attachment.ToVpc;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.genericark.aws.vip.topology;
 
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.EniId;
 import java.util.List;
 
 /** The target of a VPC route. */
 public sealed interface Target {
 
     /** Parses the result of {@code toString}. */
-    static Target parse(String text) {
+    public static Target parse(String text) {
         if (text.equals(Local.TEXT)) {
             return new Local();
         }
@@ -31,7 +31,7 @@ public sealed interface Target {
     }
 
     /** To a network interface. */
-    record Eni(EniId id) implements Target {
+    public record Eni(EniId id) implements Target {
         @Override
         public String toString() {
             return id.value();
@@ -39,7 +39,7 @@ public sealed interface Target {
     }
 
     /** To a transit gateway. */
-    record Tgw(TgwId id) implements Target {
+    public record Tgw(TgwId id) implements Target {
         @Override
         public String toString() {
             return id.value();
@@ -47,7 +47,7 @@ public sealed interface Target {
     }
 
     /** To a VPC endpoint: one of Network Firewall or a Gateway Load Balancer, or one for the prefix list of an AWS service. */
-    record Endpoint(String id) implements Target {
+    public record Endpoint(String id) implements Target {
         @Override
         public String toString() {
             return id;
@@ -59,7 +59,7 @@ public sealed interface Target {
      *
      * @param id as AWS writes it
      */
-    record Other(String id) implements Target {
+    public record Other(String id) implements Target {
         private static final List<String> EXITS =
                 List.of("igw-", "eigw-", "nat-", "vgw-", "pcx-", "cagw-", "lgw-", "i-");
 

@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.walk;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.NetworkAcl;

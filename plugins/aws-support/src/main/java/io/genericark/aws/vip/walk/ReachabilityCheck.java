@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.walk;
 
-import io.genericark.aws.CidrBlock;
-import io.genericark.aws.EniId;
+import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.plan.Scope;
 import io.genericark.aws.vip.topology.AccessRules;
 import io.genericark.aws.vip.topology.Eni;

@@ -1,6 +1,6 @@
 package io.genericark.aws.vip.walk;
 
-import io.genericark.aws.CidrBlock;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Attachment.Peering;
 import io.genericark.aws.vip.topology.Attachment.ToVpc;
