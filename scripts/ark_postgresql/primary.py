@@ -25,7 +25,7 @@ UNBLOCK = """select count(pg_terminate_backend(pid)) from pg_stat_activity
 # What a replicated primary sees. Its position comes last, so that it is read after the standbys that may acknowledge.
 PRIMARY = f"""select json_build_object('names', current_setting('synchronous_standby_names'),
   'waits', current_setting('synchronous_commit') in ('on', 'remote_apply'),
-  'standbys', (select coalesce(json_agg(json_build_array(application_name, state, sync_priority, flush_lsn - '0/0')), '[]')
+  'standbys', (select coalesce(json_agg(json_build_array(application_name, state, sync_priority, flush_lsn - '0/0', replay_lsn - '0/0')), '[]')
                from pg_stat_replication),
   'slots', (select coalesce(json_object_agg(slot_name, pg_current_wal_lsn() - restart_lsn), '{{}}') from pg_replication_slots
             where {UNUSED_SLOT}),
@@ -211,14 +211,14 @@ class Primary(Replicated):
         told = self.cluster.acknowledgers
         waits = self.waits_for_standbys(seen) and seen['waits'] and seen['names'] == self.acknowledgers()
         # Each WAL sender loads the configuration by itself.
-        acknowledging = {name for name, _, priority, _ in seen['standbys'] if priority and name in self.others}
+        acknowledging = {name for name, _, priority, _, _ in seen['standbys'] if priority and name in self.others}
         return {
             'position': {'identity': seen['identity'], 'epoch': History(0, seen['history'] or '').term(), 'offset': seen['offset']},
             'unit': 'bytes',
             'acknowledgers': {'nodes': sorted({*told.nodes, *acknowledging}), 'count': told.count if waits else 0},
-            'standbys': [{'node': name, 'offset': flushed,
+            'standbys': [{'node': name, 'offset': flushed, 'applied': replayed,
                           'caught_up': state == 'streaming' and seen['offset'] - flushed <= CAUGHT_UP_BYTES}
-                         for name, state, _, flushed in seen['standbys']
+                         for name, state, _, flushed, replayed in seen['standbys']
                          if name in self.others and state in ('streaming', 'catchup') and flushed is not None],
         }
 

@@ -87,7 +87,7 @@ declare namespace ark {
     position: CopyPosition;
     unit: string;
     acknowledgers: Acknowledgers;
-    standbys: { node: string; offset: number; caughtUp: boolean }[];
+    standbys: { node: string; offset: number; caughtUp: boolean; applied?: number | null }[];
   }
 
   /** What the cluster's log says about a replicated resource. */

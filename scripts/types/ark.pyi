@@ -95,6 +95,7 @@ class StandbyWords(TypedDict):
     node: str
     offset: int
     caught_up: bool
+    applied: NotRequired[Optional[int]]
 
 class PrimaryStatus(TypedDict):
     """What lead returns."""

@@ -9,6 +9,7 @@ import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.placement.PlacementRules;
+import io.genericark.core.replication.Standby;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.ClusterStore;
@@ -64,6 +65,8 @@ public final class FormatLevels {
             new NewProperty(6, ClusterNode.class, "health", NodeHealth.NONE),
             new NewProperty(5, ClusterState.class, "data", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "replication", new TreeMap<>()),
+            new NewProperty(7, Standby.class, "applied", Standby.UNKNOWN_OFFSET),
+            new NewProperty(7, Standby.class, "replay", Standby.Replay.NORMAL),
             new NewProperty(6, ClusterState.class, "lastOwners", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "drills", Drills.NONE),
             new NewProperty(6, FailoverPolicy.class, "rtoMillis", 0L),

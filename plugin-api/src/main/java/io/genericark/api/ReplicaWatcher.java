@@ -11,7 +11,7 @@ public interface ReplicaWatcher {
      * This node's copy of the database, as the primary has last reported it.
      *
      * @param following whether it gets the primary's writes, and has caught up
-     * @param lag how far it is behind, in the unit of the database's kit; empty if that is unknown
+     * @param lag how far its queries are behind the primary, in the unit of the database's kit; empty if that is unknown
      */
     record Replica(boolean following, OptionalLong lag) {
         /** A copy that does not follow. */

@@ -3,6 +3,7 @@ package io.genericark.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A kit for a database with a primary and standbys. The cluster uses it for resources with the policy {@code replication}, and promotes a copy
@@ -62,8 +63,20 @@ public interface Replicable {
      * @param node its name
      * @param offset how much of the primary's history it has on its disk
      * @param caughtUp whether it is close enough to acknowledge writes without a delay
+     * @param applied how much of that its queries see; empty if the kit cannot tell
      */
-    record Standby(String node, long offset, boolean caughtUp) {}
+    record Standby(String node, long offset, boolean caughtUp, OptionalLong applied) {
+        /**
+         * A standby of which the kit does not know what it has applied.
+         *
+         * @param node its name
+         * @param offset how much of the primary's history it has on its disk
+         * @param caughtUp whether it is close enough to acknowledge writes without a delay
+         */
+        public Standby(String node, long offset, boolean caughtUp) {
+            this(node, offset, caughtUp, OptionalLong.empty());
+        }
+    }
 
     /**
      * What a primary sees.

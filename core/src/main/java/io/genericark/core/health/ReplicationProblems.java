@@ -4,12 +4,11 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.health.Problem.Kind;
-import io.genericark.core.replication.Replication;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.rules.Elections;
+import io.genericark.core.rules.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -76,23 +75,21 @@ public final class ReplicationProblems {
             } else if (!node.equals(primary)) {
                 following.add(node);
             }
+            if (state.replicationOf(tag).report().standby(node).stalled()) {
+                var what = Message.of("the copy of {} on {} does not apply what it receives", tag, node);
+                found.add(Problem.warning(Kind.STATE, "replay " + tag + " " + node, tag, what, DATA_STATUS)
+                        .because(Message.of("its queries see old data, and its promotion would take longer")));
+            }
         }
         var replication = state.replicationOf(tag);
         var what = Message.of("{} would not fail over", tag);
-        if (following.isEmpty()) {
+        if (following.isEmpty()
+                || following.stream().anyMatch(node -> ReplicationForecast.wouldBePromoted(state, tag, node))) {
             return found;
         } else if (replication.policy().mode() != ReplicationPolicy.Mode.ASYNCHRONOUS) {
-            var witnesses = replication.witnesses();
-            var answering = witnesses.nodes().stream()
-                    .filter(node -> nodes.contains(node) && wouldAnswer(state, replication, node))
-                    .count();
-            if (witnesses.count() == 0
-                    || answering < witnesses.quorum()
-                    || following.stream().noneMatch(replication::hasFloor)) {
-                found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, DATA_STATUS)
-                        .because(Message.of("only {} is known to have every acknowledged write", primary)));
-            }
-        } else if (following.stream().noneMatch(replication::isWithinLimit)) {
+            found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, DATA_STATUS)
+                    .because(Message.of("only {} is known to have every acknowledged write", primary)));
+        } else {
             var next =
                     Message.of("ark data status; to allow more: ark resource set {} --policy accept-loss=AMOUNT", tag);
             found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, next)
@@ -101,14 +98,5 @@ public final class ReplicationProblems {
                             replication.policy().acceptLoss())));
         }
         return found;
-    }
-
-    /** Whether the node runs and has a copy. */
-    private static boolean wouldAnswer(ClusterState state, Replication replication, NodeId id) {
-        var node = state.nodes().get(id);
-        return node != null
-                && node.presence() == MembershipState.JOINED
-                && !replication.rebuilds().containsKey(id)
-                && replication.report().standby(id).isKnown();
     }
 }

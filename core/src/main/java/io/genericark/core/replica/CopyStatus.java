@@ -5,7 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.resource.DataState;
-import io.genericark.core.rules.Elections;
+import io.genericark.core.rules.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state null when it is not known
  * @param lag how far it is behind the primary, in {@code unit}; null when that is not known
+ * @param replayLag how far its queries are behind; null when that is not known
  * @param note what there is to add; may be empty
  */
 public record CopyStatus(
@@ -25,6 +26,7 @@ public record CopyStatus(
         Role role,
         @Nullable DataState state,
         @Nullable Long lag,
+        @Nullable Long replayLag,
         String unit,
         Message note) {
     private static final Message NOTHING = Message.of("");
@@ -67,20 +69,23 @@ public record CopyStatus(
         var replication = state.replicationOf(tag);
         var report = replication.report();
         if (node.equals(replication.primary())) {
-            return new CopyStatus(tag, node, Role.PRIMARY, DataState.CURRENT, 0L, report.unit(), NOTHING);
+            return new CopyStatus(tag, node, Role.PRIMARY, DataState.CURRENT, 0L, 0L, report.unit(), NOTHING);
         }
         var role = replication.witnesses().nodes().contains(node) ? Role.SYNCHRONOUS : Role.ASYNCHRONOUS;
         var lag = report.lag(node).stream().boxed().findFirst().orElse(null);
+        var replayLag = report.replayLag(node).stream().boxed().findFirst().orElse(null);
         var link = report.standby(node).link();
+        var obstacle = ReplicationForecast.obstacle(state, tag, node);
         var copyState = replication.rebuilds().containsKey(node)
                 ? DataState.INCONSISTENT
                 : switch (link) {
-                    case FOLLOWING -> DataState.CURRENT;
+                    case FOLLOWING -> obstacle == null ? DataState.CURRENT : DataState.OUTDATED;
                     case CATCHING_UP, DISCONNECTED -> replication.isReported() ? DataState.OUTDATED : null;
                     case CONNECTING -> null;
                 };
-        var note = Objects.requireNonNullElse(Elections.obstacle(state, tag, node), NOTHING);
-        return new CopyStatus(tag, node, role, copyState, lag, report.unit(), note);
+        var stalled = report.standby(node).stalled() ? Message.of("it does not apply what it receives") : NOTHING;
+        var note = Objects.requireNonNullElse(obstacle, stalled);
+        return new CopyStatus(tag, node, role, copyState, lag, replayLag, report.unit(), note);
     }
 
     /** Whether this is the copy of the last primary, which has not said where it ended. */
@@ -99,12 +104,19 @@ public record CopyStatus(
         if (position == null) {
             var isLast = node.equals(replication.primary());
             var note = isLast ? Message.of("it was the last primary") : Objects.requireNonNullElse(refusal, NOTHING);
-            return new CopyStatus(tag, node, Role.NONE, null, null, unit, note);
+            return new CopyStatus(tag, node, Role.NONE, null, null, null, unit, note);
         }
         var at = Message.of("at offset {} of epoch {}", position.offset(), position.epoch());
         return refusal == null
-                ? new CopyStatus(tag, node, Role.NONE, null, null, unit, at)
+                ? new CopyStatus(tag, node, Role.NONE, null, null, null, unit, at)
                 : new CopyStatus(
-                        tag, node, Role.NONE, DataState.OUTDATED, null, unit, Message.joined(List.of(at, refusal)));
+                        tag,
+                        node,
+                        Role.NONE,
+                        DataState.OUTDATED,
+                        null,
+                        null,
+                        unit,
+                        Message.joined(List.of(at, refusal)));
     }
 }

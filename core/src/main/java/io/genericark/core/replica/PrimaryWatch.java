@@ -8,6 +8,7 @@ import io.genericark.core.replication.PrimaryReport;
 import io.genericark.core.replication.Replication;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.Standby;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,6 +25,12 @@ final class PrimaryWatch {
 
     /** After this long without a check, what the log says about its standbys is no longer believed. */
     private static final long BLIND_NANOS = 30_000_000_000L;
+
+    /** A replay that has work and does not advance for this long is stalled. */
+    private static final long STALL_NANOS = 30_000_000_000L;
+
+    /** Since when each standby with a backlog has applied nothing. */
+    private final Map<NodeId, Long> waitingSinceNanos = new TreeMap<>();
 
     private long beganNanos;
     private long checkedNanos;
@@ -80,10 +87,19 @@ final class PrimaryWatch {
 
     private Standby standby(NodeId node, PrimaryReport seen, long now) {
         var current = seen.standby(node);
-        if (current.isConnected()) {
-            return current;
-        }
         var before = last.standby(node);
+        if (!current.hasBacklog() || current.applied() != before.applied()) {
+            waitingSinceNanos.remove(node);
+        }
+        if (current.isConnected()) {
+            var isStalled =
+                    current.hasBacklog() && now - waitingSinceNanos.computeIfAbsent(node, _ -> now) >= STALL_NANOS;
+            return new Standby(
+                    current.link(),
+                    current.offset(),
+                    current.applied(),
+                    isStalled ? Standby.Replay.STALLED : Standby.Replay.NORMAL);
+        }
         var isExpected = before.link() != Standby.Link.DISCONNECTED && now - beganNanos < CONNECT_NANOS;
         return new Standby(isExpected ? Standby.Link.CONNECTING : Standby.Link.DISCONNECTED, before.offset());
     }
@@ -124,7 +140,13 @@ final class PrimaryWatch {
                                         != last.standby(node).link()
                                 || asked.isWithinLimit(node) != after.isWithinLimit(node)
                                 || asked.hasFloor(node) != after.hasFloor(node)
-                                || (now - reportedNanos >= LAG_NANOS && differ(logged.lag(node), last.lag(node))));
+                                || logged.standby(node).stalled()
+                                        != last.standby(node).stalled()
+                                || (now - reportedNanos >= LAG_NANOS && lagDiffers(logged, node)));
+    }
+
+    private boolean lagDiffers(PrimaryReport logged, NodeId node) {
+        return differ(logged.lag(node), last.lag(node)) || differ(logged.replayLag(node), last.replayLag(node));
     }
 
     /** By more than a quarter. */

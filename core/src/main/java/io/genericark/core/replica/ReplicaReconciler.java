@@ -10,6 +10,7 @@ import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -295,7 +296,8 @@ public final class ReplicaReconciler {
                 Objects.requireNonNull(asked.resources().get(tag)).priorities().keySet());
         standbys.remove(self);
         report = null;
-        leading.checked(asked.replicationOf(tag), standbys, seen, now).ifPresent(news -> report(asked, news, now));
+        var readable = asked.has(Feature.REPLAY_POSITIONS) ? seen : seen.withoutReplay();
+        leading.checked(asked.replicationOf(tag), standbys, readable, now).ifPresent(news -> report(asked, news, now));
         succeeded("", now + (leading.isUnsettled() ? 2 * SOON_NANOS : LEAD_NANOS));
     }
 

@@ -25,10 +25,25 @@ public record PrimaryReport(
 
     /** How far the node's copy is behind; empty when that is unknown. */
     public OptionalLong lag(NodeId node) {
-        var standby = standby(node);
-        return standby.isKnown()
-                ? OptionalLong.of(Math.max(0, position.offset() - standby.offset()))
-                : OptionalLong.empty();
+        return behind(standby(node).offset());
+    }
+
+    /** How far the queries on the node are behind; empty when that is unknown. */
+    public OptionalLong replayLag(NodeId node) {
+        return behind(standby(node).applied());
+    }
+
+    private OptionalLong behind(long offset) {
+        return offset == Standby.UNKNOWN_OFFSET
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(0, position.offset() - offset));
+    }
+
+    /** The same, with nothing known about the replay of any standby. */
+    public PrimaryReport withoutReplay() {
+        var received = new TreeMap<>(standbys);
+        received.replaceAll((_, standby) -> new Standby(standby.link(), standby.offset()));
+        return with(received);
     }
 
     public PrimaryReport with(SortedMap<NodeId, Standby> next) {

@@ -4,8 +4,9 @@ package io.genericark.core.replication;
  * A standby's copy, as the primary has reported it.
  *
  * @param offset how much of the primary's history it has on its disk, or {@link #UNKNOWN_OFFSET}
+ * @param applied how much of that its queries see, or {@link #UNKNOWN_OFFSET}
  */
-public record Standby(Link link, long offset) {
+public record Standby(Link link, long offset, long applied, Replay replay) {
     public static final long UNKNOWN_OFFSET = -1;
 
     public static final Standby UNKNOWN = new Standby(Link.DISCONNECTED, UNKNOWN_OFFSET);
@@ -18,6 +19,27 @@ public record Standby(Link link, long offset) {
         /** It is connected, and far behind. */
         CATCHING_UP,
         FOLLOWING
+    }
+
+    /** Whether it applies what it receives. */
+    public enum Replay {
+        NORMAL,
+        /** It has writes to apply, and has applied none for a long time. */
+        STALLED
+    }
+
+    /** Nothing is known about its replay. */
+    public Standby(Link link, long offset) {
+        this(link, offset, UNKNOWN_OFFSET, Replay.NORMAL);
+    }
+
+    /** Whether it has received writes that its queries do not see yet. */
+    public boolean hasBacklog() {
+        return applied != UNKNOWN_OFFSET && applied < offset;
+    }
+
+    public boolean stalled() {
+        return replay == Replay.STALLED;
     }
 
     public boolean isKnown() {

@@ -93,6 +93,9 @@ public final class ReplicationCommands {
         } else if (now.isConnected() && !before.isConnected()) {
             tx.info(tag, "the copy of {} on {} follows the primary", tag, node);
         }
+        if (now.stalled() && !before.stalled()) {
+            tx.warning(tag, "the copy of {} on {} does not apply what it receives. Next: ark data status", tag, node);
+        }
     }
 
     public static void rebuild(ClusterTransaction tx, Command.RebuildCopy c) {

@@ -1,20 +1,27 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.PositionAnswer;
+import io.genericark.core.replication.PromotionRule;
 import io.genericark.core.replication.Replication;
+import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/** What nodes would report about their copies if these are as the last primary has reported them. For plans, which ask no node. */
+/** What nodes would report about their copies if these are as the last primary has reported them. For plans and the status, which ask no node. */
 public final class ReplicationForecast {
     private ReplicationForecast() {}
 
@@ -40,6 +47,52 @@ public final class ReplicationForecast {
             }
         });
         return reports;
+    }
+
+    /** Why a failover could not go to the node's copy now; null if it could, or if the resource is not replicated. */
+    public static @Nullable Message obstacle(ClusterState state, Tag tag, NodeId node) {
+        var replication = state.replicationOf(tag);
+        var obstacle = replication.isOn() ? Elections.obstacle(state, tag, node) : null;
+        var isStandby =
+                replication.isOn() && state.placementOf(tag).owner() != null && !node.equals(replication.primary());
+        return obstacle == null && isStandby && !wouldBePromoted(state, tag, node)
+                ? Message.of("its copy of {} follows, but a failover would not promote it now", tag)
+                : obstacle;
+    }
+
+    /** Whether the promotion rule would let the node take over if the primary's node were lost now. */
+    public static boolean wouldBePromoted(ClusterState state, Tag tag, NodeId candidate) {
+        var replication = state.replicationOf(tag);
+        var nodes = new TreeSet<>(
+                Objects.requireNonNull(state.resources().get(tag)).priorities().keySet());
+        var election = Election.begunAt(state.index());
+        for (var node : state.nodes().values()) {
+            if (nodes.contains(node.id()) && wouldAnswer(replication, node)) {
+                election = election.with(
+                        node.id(), PositionAnswer.of(node.incarnation(), afterLoss(replication, node.id())));
+            }
+        }
+        var verdict = new PromotionRule(tag, replication, election, nodes, true, _ -> true).verdict(candidate);
+        return !(verdict instanceof PromotionRule.Refused);
+    }
+
+    /** Whether the node runs and has a standby's copy. */
+    private static boolean wouldAnswer(Replication replication, ClusterNode node) {
+        return node.presence() == MembershipState.JOINED
+                && !node.id().equals(replication.primary())
+                && !replication.rebuilds().containsKey(node.id())
+                && replication.report().standby(node.id()).isKnown();
+    }
+
+    /** Which of the synchronous standbys is a moment ahead is chance, so they count as level. */
+    private static Position afterLoss(Replication replication, NodeId node) {
+        var last = replication.report().position();
+        var standby = replication.report().standby(node);
+        var isLevel = replication.policy().mode() != ReplicationPolicy.Mode.ASYNCHRONOUS
+                && standby.link() == Standby.Link.FOLLOWING
+                && replication.hasFloor(node);
+        return new Position(
+                last.identity(), last.epoch(), isLevel ? last.offset() : Math.min(last.offset(), standby.offset()));
     }
 
     private static boolean isExtended(ClusterState state, Tag tag, NodeId node) {

@@ -78,6 +78,9 @@ public enum Feature {
     UPGRADE_CAUSE(7),
     /** The log and its snapshots have the codes of messages, in place of the sentences that 0.3.0 recognizes. */
     MESSAGE_CODES(7),
+
+    /** A primary reports what its standbys have applied. */
+    REPLAY_POSITIONS(7),
     ;
 
     private final int level;

@@ -8,6 +8,8 @@ import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
+import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.health.Problem;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.replication.Acknowledgers;
 import io.genericark.core.replication.Position;
@@ -44,8 +46,13 @@ class ReplicaReconcilerTest {
 
     @BeforeEach
     void follow() {
+        create(FormatLevels.NEWEST);
+        assertThat(run(DONE)).isEqualTo("Follow 1");
+    }
+
+    private void create(int formatLevel) {
         var members = new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER));
-        accept(new Command.Form("test", Timing.DEFAULT, members, 0, FormatLevels.NEWEST));
+        accept(new Command.Form("test", Timing.DEFAULT, members, 0, formatLevel));
         members.keySet().forEach(node -> accept(new Command.Join(node, 1)));
         accept(new Command.CreateResource(Resource.of(DB, "kit", "db", port("1"))));
         accept(new Command.SetReplication(DB, new ReplicationPolicy(ReplicationPolicy.Mode.ASYNCHRONOUS, 1, 50)));
@@ -61,7 +68,6 @@ class ReplicaReconcilerTest {
         var report = new PrimaryReport(position, "bytes", Acknowledgers.NONE, standbys);
         accept(new Command.ReportReplication(
                 A, 1, epoch(), DB, state.replicationOf(DB).version(), report, null));
-        assertThat(run(DONE)).isEqualTo("Follow 1");
     }
 
     @Test
@@ -111,6 +117,53 @@ class ReplicaReconcilerTest {
         }
 
         assertThat(state.replicationOf(DB).isWithinLimit(B)).isFalse();
+    }
+
+    @Test
+    void aReplayThatStandsStillIsAProblemUntilItMoves() {
+        var primary = new ReplicaReconciler(DB, A, 1);
+        lead(primary, 100);
+        assertThat(CopyStatus.of(state, DB).getLast())
+                .extracting(CopyStatus::lag, CopyStatus::replayLag)
+                .containsExactly(0L, 400L);
+        lead(primary, 200);
+        assertThat(problems()).noneMatch(problem -> problem.contains("does not apply"));
+
+        lead(primary, 200);
+        assertThat(problems()).anyMatch(problem -> problem.contains("the copy of db on b does not apply"));
+
+        lead(primary, 500);
+        lead(primary, 500);
+        assertThat(problems()).noneMatch(problem -> problem.contains("does not apply"));
+    }
+
+    @Test
+    void nodesOfTheEarlierVersionCanReadTheReportOfAPrimary() {
+        state = ClusterState.EMPTY;
+        create(6);
+
+        var reports = lead(new ReplicaReconciler(DB, A, 1), 100);
+
+        assertThat(reports).singleElement().extracting(FormatLevels::of).isEqualTo(6);
+    }
+
+    /** A minute later, the standby has received all 500 bytes. Returns what the primary has proposed. */
+    private List<Command> lead(ReplicaReconciler primary, long applied) {
+        now += MINUTE;
+        primary.step(state, now);
+        var standbys =
+                new TreeMap<>(Map.of(B, new Standby(Standby.Link.FOLLOWING, 500, applied, Standby.Replay.NORMAL)));
+        var seen = new PrimaryReport(new Position("db", 1, 500), "bytes", Acknowledgers.NONE, standbys);
+        primary.finished(new ReplicaResult.Leading(seen), now);
+        var proposed = primary.step(state, now).stream()
+                .map(effect -> ((ReplicaEffect.Propose) effect).command())
+                .toList();
+        proposed.forEach(this::accept);
+        return proposed;
+    }
+
+    private List<String> problems() {
+        return ClusterProblems.of(state).stream().map(Problem::sentence).toList();
     }
 
     /** Ends the standby's next action with this result, and returns its duty and port. */

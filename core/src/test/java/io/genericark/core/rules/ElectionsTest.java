@@ -14,6 +14,7 @@ import io.genericark.core.health.ClusterProblems;
 import io.genericark.core.health.Problem;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.placement.LastOwner;
+import io.genericark.core.replica.CopyStatus;
 import io.genericark.core.replication.Acknowledgers;
 import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
@@ -25,6 +26,7 @@ import io.genericark.core.replication.ReplicationPolicy.Mode;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.replication.Standby.Link;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.DataState;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
@@ -362,6 +364,20 @@ class ElectionsTest {
         ReplicationForecast.reports(state).forEach(this::accept);
 
         assertThat(owner()).isEqualTo(B);
+    }
+
+    @Test
+    void aStandbyIsCurrentOnlyIfAFailoverWouldPromoteIt() {
+        run(Mode.ASYNCHRONOUS, 50);
+        report(200, null, new Standby(Link.FOLLOWING, 149), new Standby(Link.FOLLOWING, 150));
+
+        assertThat(CopyStatus.of(state, DB))
+                .extracting(CopyStatus::state)
+                .containsExactly(DataState.CURRENT, DataState.OUTDATED, DataState.CURRENT);
+        lose(A, B, C);
+        answer(B, at(149));
+        answer(C, at(150));
+        assertThat(owner()).isEqualTo(C);
     }
 
     private static Position at(long offset) {

@@ -86,6 +86,9 @@ final class ClusterSeries {
         if (copy.lag() != null) {
             series.add(Metric.COPY_LAG, copy.lag(), copy.tag(), copy.node(), copy.unit());
         }
+        if (copy.replayLag() != null) {
+            series.add(Metric.COPY_REPLAY_LAG, copy.replayLag(), copy.tag(), copy.node(), copy.unit());
+        }
     }
 
     private void add(Hierarchy hierarchy) {

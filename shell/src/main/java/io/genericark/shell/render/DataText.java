@@ -32,7 +32,7 @@ public final class DataText {
                         node,
                         state,
                         Table.cell(copy.role().isEmpty() ? "-" : copy.role()),
-                        Table.cell(lag(copy)),
+                        Table.cell(lag(copy, page)),
                         note);
             } else {
                 var since = copy.sinceMillis() == 0 ? "-" : DurationText.text(snapshot.millisSince(copy.sinceMillis()));
@@ -49,8 +49,14 @@ public final class DataText {
         return text.toString();
     }
 
-    static String lag(DataView.Copy copy) {
-        return copy.lag() == null || copy.isOwner() ? "-" : (copy.lag() + " " + copy.unit()).strip();
+    static String lag(DataView.Copy copy, Page page) {
+        if (copy.lag() == null || copy.isOwner()) {
+            return "-";
+        }
+        var received = (copy.lag() + " " + copy.unit()).strip();
+        return copy.replayLag() == null || copy.replayLag().equals(copy.lag())
+                ? received
+                : page.say(Message.of("{}, replay {}", received, copy.replayLag()));
     }
 
     /** Whether its node runs and, under a replication policy, has reported a position. */

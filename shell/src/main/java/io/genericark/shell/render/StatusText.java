@@ -64,7 +64,7 @@ public final class StatusText {
                     cell(copy.node().value()),
                     cell(sure(copy.role())),
                     cell(sure(copy.state()), copy.current() ? Tone.GOOD : Tone.WARNING),
-                    cell(DataText.lag(copy)));
+                    cell(DataText.lag(copy, page)));
         }
         return table.text(page);
     }

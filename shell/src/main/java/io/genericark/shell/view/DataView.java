@@ -23,6 +23,7 @@ public final class DataView {
      * @param sinceMillis 0 when it is unknown
      * @param role a {@link CopyStatus.Role#word}; empty unless the resource has a replication policy
      * @param lag how far it is behind the primary, in {@code unit}; null when that is not known
+     * @param replayLag how far its queries are behind; null when that is not known
      */
     public record Copy(
             Tag tag,
@@ -34,9 +35,10 @@ public final class DataView {
             String next,
             String role,
             @Nullable Long lag,
+            @Nullable Long replayLag,
             String unit) {
         Copy(Tag tag, NodeId node, boolean isOwner, String state, long sinceMillis, String why, String next) {
-            this(tag, node, isOwner, state, sinceMillis, why, next, "", null, "");
+            this(tag, node, isOwner, state, sinceMillis, why, next, "", null, null, "");
         }
 
         public boolean current() {
@@ -84,6 +86,7 @@ public final class DataView {
                 "",
                 status.role().word(),
                 status.lag(),
+                status.replayLag(),
                 status.unit());
     }
 

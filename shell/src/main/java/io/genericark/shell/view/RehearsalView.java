@@ -4,12 +4,14 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import io.genericark.rehearsal.RehearsedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** For each hierarchy and each node that it is extended to, whether a takeover would work. */
@@ -73,6 +75,16 @@ public record RehearsalView(List<Takeover> takeovers) {
         return new RehearsalView(takeovers);
     }
 
+    /** A switchover may work where a failover would not. */
+    private static @Nullable Message obstacle(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        return Stream.concat(
+                        Stream.ofNullable(Candidates.obstacle(state, hierarchy, node)),
+                        hierarchy.members().stream()
+                                .flatMap(tag -> Stream.ofNullable(ReplicationForecast.obstacle(state, tag, node))))
+                .findFirst()
+                .orElse(null);
+    }
+
     private static Takeover takeover(
             ClusterState state,
             Hierarchy hierarchy,
@@ -80,7 +92,7 @@ public record RehearsalView(List<Takeover> takeovers) {
             List<RehearsedResource> resources,
             @Nullable Message lacking) {
         var isOwner = node.equals(state.placementOf(hierarchy.key()).owner());
-        var obstacle = isOwner ? null : Candidates.obstacle(state, hierarchy, node);
+        var obstacle = isOwner ? null : obstacle(state, hierarchy, node);
         Result result;
         if (resources.stream().anyMatch(RehearsedResource::wouldFail)) {
             result = Result.WOULD_FAIL;

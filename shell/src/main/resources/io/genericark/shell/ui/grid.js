@@ -189,7 +189,7 @@ function copyOf(copy) {
     { class: 'note', 'data-copy': `${copy.tag} ${copy.node}` },
     badge(copy.state === 'current' ? 'good' : 'warning', roles[copy.role]),
     ' ',
-    details(!copy.isOwner && copy.lag !== null && t('lag: {} {}', String(copy.lag), copy.unit), copy.why),
+    details(!copy.isOwner && copy.lag !== null && t('lag: {} {}', String(copy.replayLag ?? copy.lag), copy.unit), copy.why),
   );
 }
 

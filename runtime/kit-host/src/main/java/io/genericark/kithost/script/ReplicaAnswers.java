@@ -4,6 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.Replicable;
 import io.genericark.kitclient.protocol.KitAction;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -63,8 +64,10 @@ final class ReplicaAnswers {
     private static Replicable.Standby standby(JsonNode standby) {
         JsonNode caughtUp = standby.has("caught_up") ? standby.path("caught_up") : standby.path("caughtUp");
         require(caughtUp.isBoolean(), "caughtUp is not true or false");
+        OptionalLong applied =
+                standby.hasNonNull("applied") ? OptionalLong.of(number(standby, "applied")) : OptionalLong.empty();
         return new Replicable.Standby(
-                text(standby.path("node"), "node"), number(standby, "offset"), caughtUp.asBoolean());
+                text(standby.path("node"), "node"), number(standby, "offset"), caughtUp.asBoolean(), applied);
     }
 
     private static String text(JsonNode value, String name) {

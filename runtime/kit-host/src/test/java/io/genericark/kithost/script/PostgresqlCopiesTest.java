@@ -626,6 +626,23 @@ class PostgresqlCopiesTest {
         assertReplicates(b, a);
     }
 
+    @Test
+    void aStandbyWhoseReplayIsPausedHasReceivedMoreThanItHasApplied() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        waitFor(a, b);
+        b.ask("select pg_wal_replay_pause()");
+        b.awaitAnswer("select pg_get_wal_replay_pause_state()", "paused");
+        long replayed = Long.parseLong(b.ask("select pg_last_wal_replay_lsn() - '0/0'"));
+
+        a.ask("insert into t values (1)");
+
+        Replicable.Standby seen = replicable.lead(a.context()).standbys().getFirst();
+        assertThat(seen.applied()).hasValue(replayed);
+        assertThat(seen.offset()).isGreaterThan(replayed);
+    }
+
     /** PostgreSQL makes the new history file from the archived one. The standby prefers the archive, too. */
     private void restartWithArchivedHistory(Node primary, Node standby) throws Exception {
         eventually().until(() -> Files.exists(archive.resolve("00000002.history")));

@@ -51,7 +51,8 @@ final class KitFacts {
                             && Duty.of(state, tag, self) instanceof Duty.Follow follow
                             && follow.rebuild() == 0
                             && report.standby(self).link() == Standby.Link.FOLLOWING;
-                    return follows ? new Replica(true, report.lag(self)) : Replica.STOPPED;
+                    var lag = report.replayLag(self).isPresent() ? report.replayLag(self) : report.lag(self);
+                    return follows ? new Replica(true, lag) : Replica.STOPPED;
                 })
                 .max(Comparator.comparing((Replica replica) -> !replica.following())
                         .thenComparingLong(replica -> replica.lag().orElse(Long.MAX_VALUE)));

@@ -55,7 +55,13 @@ final class ReplicaActions {
         var standbys = new TreeMap<NodeId, Standby>();
         for (var standby : status.standbys()) {
             var link = standby.caughtUp() ? Standby.Link.FOLLOWING : Standby.Link.CATCHING_UP;
-            standbys.put(new NodeId(standby.node()), new Standby(link, standby.offset()));
+            standbys.put(
+                    new NodeId(standby.node()),
+                    new Standby(
+                            link,
+                            standby.offset(),
+                            standby.applied().orElse(Standby.UNKNOWN_OFFSET),
+                            Standby.Replay.NORMAL));
         }
         var acknowledgers = status.acknowledgers();
         return new PrimaryReport(
