@@ -9,6 +9,11 @@ import java.util.Map;
 /** The files of a small MariaDB that listens on loopback, and its clients. The kit starts it. */
 final class MariadbServer {
 
+    /** Each of these takes a GTID, also on a replica. */
+    static final String ROUTINE = """
+            flush privileges; flush tables; flush status; flush hosts;
+            /* nightly */ analyze table mysql.ark_terms; use mysql; OPTIMIZE TABLE servers""";
+
     private static final String USER = "mysql";
 
     private final Path home;
@@ -26,7 +31,7 @@ final class MariadbServer {
                 innodb_log_file_size = 8M
                 aria_pagecache_buffer_size = 1M
                 key_buffer_size = 1M
-                max_connections = 10
+                max_connections = 20
                 tmpdir = %s
                 """.formatted(home));
     }
@@ -91,6 +96,13 @@ final class MariadbServer {
         ProcessBuilder client = client();
         client.command().add("--execute=" + sql);
         return Services.run("root", client.command()).lines().toList();
+    }
+
+    /** A session that runs until its statements end, or the server ends it. */
+    Process begin(String sql) throws IOException {
+        ProcessBuilder client = client();
+        client.command().add("--execute=" + sql);
+        return client.start();
     }
 
     Load.Client inserts() throws IOException {

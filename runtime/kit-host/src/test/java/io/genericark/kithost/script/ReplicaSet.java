@@ -30,7 +30,7 @@ final class ReplicaSet {
             Comparator.comparingLong(Position::epoch).thenComparingLong(Position::offset);
 
     private final RecoveryKit kit;
-    private final Replicable replicable;
+    private final Map<String, RecoveryKit> otherKits = new TreeMap<>();
     private final SortedMap<String, Callable<ContractContext>> nodes;
     private final SortedMap<String, List<ContractContext>> actions = new TreeMap<>();
     private Optional<String> owner = Optional.empty();
@@ -41,7 +41,6 @@ final class ReplicaSet {
     /** @param nodes the resource as each node sees it, by the node's name */
     ReplicaSet(RecoveryKit kit, Map<String, Callable<ContractContext>> nodes) {
         this.kit = kit;
-        this.replicable = (Replicable) kit;
         this.nodes = new TreeMap<>(nodes);
     }
 
@@ -78,6 +77,19 @@ final class ReplicaSet {
         }
     }
 
+    /** From now on the node runs this version of the kit. */
+    void install(String node, RecoveryKit version) {
+        otherKits.put(node, version);
+    }
+
+    RecoveryKit kitOf(String node) {
+        return otherKits.getOrDefault(node, kit);
+    }
+
+    private Replicable replicable(String node) {
+        return (Replicable) kitOf(node);
+    }
+
     KitContext on(String node) throws Exception {
         return context(node, false, false);
     }
@@ -105,10 +117,10 @@ final class ReplicaSet {
     /** All nodes are empty; this one creates the database, and the others copy it. */
     void create(String node, int count) throws Exception {
         for (String each : nodes.keySet()) {
-            assertThat(replicable.position(on(each))).isEmpty();
+            assertThat(replicable(each).position(on(each))).isEmpty();
         }
         beginTerm(node, count);
-        kit.restore(context(node, true, false));
+        kitOf(node).restore(context(node, true, false));
         floor = Optional.of(lead().position());
     }
 
@@ -131,7 +143,7 @@ final class ReplicaSet {
     }
 
     Position position(String node) throws Exception {
-        return replicable.position(on(node)).orElseThrow();
+        return replicable(node).position(on(node)).orElseThrow();
     }
 
     /** Asks these nodes, and returns the first that has the most advanced copy. */
@@ -149,7 +161,7 @@ final class ReplicaSet {
 
     void promote(String node, int count) throws Exception {
         choose(node, position(node), count);
-        kit.restore(on(node));
+        kitOf(node).restore(on(node));
         assertThat(lead().position().epoch()).isEqualTo(term);
     }
 
@@ -160,17 +172,17 @@ final class ReplicaSet {
     }
 
     Replicable.Status lead() throws Exception {
-        return replicable.lead(on(owner.orElseThrow()));
+        return replicable(owner.orElseThrow()).lead(on(owner.orElseThrow()));
     }
 
     void follow(String... standbys) throws Exception {
         for (String node : standbys) {
-            replicable.follow(on(node));
+            replicable(node).follow(on(node));
         }
     }
 
     void rebuild(String node) throws Exception {
-        replicable.follow(context(node, false, true));
+        replicable(node).follow(context(node, false, true));
     }
 
     /** Until the primary sees exactly these standbys, and they have everything that it has now. */

@@ -5,57 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ContractContext;
-import io.genericark.api.FreePort;
 import io.genericark.api.Health;
-import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Acknowledgers;
 import io.genericark.api.Replicable.Position;
-import io.genericark.kitclient.protocol.Python;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Real servers under {@code mariadb.py} with the policy {@code replication}. Each test has several steps, because a server is slow to make. */
+/** Crashes and moves. Each test has several steps, because a server is slow to make. */
 @Tag("long")
-class ReplicatedMariadbTest {
-    private static final String A = "node-a";
-    private static final String B = "node-b";
-    private static final String C = "node-c";
-
-    private final Map<String, MariadbServer> servers = new HashMap<>();
-    private final Map<String, Callable<ContractContext>> resources = new HashMap<>();
-    private final Load load = new Load();
-    private final RecoveryKit kit = SampleKitContract.load("mariadb", Python.SYSTEM);
-    private ReplicaSet set = new ReplicaSet(kit, Map.of());
-    private Path root = Path.of("");
-
-    @BeforeEach
-    void letMariadbIn(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-        root = Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    @AfterEach
-    void endAll() throws Exception {
-        set.killAll();
-    }
-
+class ReplicatedMariadbTest extends MariadbReplicas {
     @Test
     void withASynchronousReplicaNothingAcknowledgedIsLost() throws Exception {
         begin(1, A, B, C);
@@ -276,77 +243,5 @@ class ReplicatedMariadbTest {
 
         assertThat(waiting.onExit()).succeedsWithin(Duration.ofMinutes(1)).returns(0, Process::exitValue);
         assertThat(kit.quickCheck(withoutPolicy.call())).isEqualTo(Health.healthy());
-    }
-
-    private void define(String... names) throws IOException {
-        List<String> members = new ArrayList<>();
-        for (String name : names) {
-            members.add(name + "=127.0.0.1:" + FreePort.next());
-            servers.put(name, new MariadbServer(root.resolve(name)));
-            resources.put(name, () -> {
-                Map<String, String> parameters = new HashMap<>(server(name).parameters());
-                parameters.put("members", String.join(",", members));
-                parameters.put("port", Integer.toString(FreePort.next()));
-                return ContractContext.open(kit, "db", parameters).on(name).within(Duration.ofMinutes(5));
-            });
-        }
-        set = new ReplicaSet(kit, resources);
-    }
-
-    private void begin(int count, String... names) throws Exception {
-        define(names);
-        String[] replicas = Arrays.stream(names).skip(1).toArray(String[]::new);
-        set.create(A, count);
-        set.follow(replicas);
-        server(A).ask("create database shop; create table shop.numbers (n int primary key)");
-        settle(A, replicas);
-    }
-
-    /** Afterwards every server has every acknowledged row. */
-    private void settle(String primary, String... replicas) throws Exception {
-        assertThat(server(primary).numbers()).containsAll(load.acknowledged());
-        await().pollInSameThread()
-                .atMost(Duration.ofMinutes(2))
-                .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains("cannot reach"))
-                .until(() -> {
-                    set.follow(replicas);
-                    return true;
-                });
-        set.awaitFollowing(replicas);
-        assertThat(kit.quickCheck(set.on(primary))).isEqualTo(Health.healthy());
-        for (String replica : replicas) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() ->
-                            server(replica).numbers().equals(server(primary).numbers()));
-            assertThat(server(replica).ask("select @@read_only + 0")).containsExactly("1");
-        }
-    }
-
-    private MariadbServer server(String node) {
-        return Objects.requireNonNull(servers.get(node));
-    }
-
-    private Process insert(String node, int number) throws IOException {
-        ProcessBuilder client = server(node).client();
-        client.command().add("--execute=insert into shop.numbers values (" + number + ")");
-        return client.start();
-    }
-
-    private Process insertThatWaits(String node, int number) throws IOException {
-        Process process = insert(node, number);
-        awaitWaiting(node, 0);
-        return process;
-    }
-
-    /** Until the kit takes the commit for stalled. */
-    private void awaitLongWait(String node) {
-        awaitWaiting(node, 2);
-    }
-
-    private void awaitWaiting(String node, int seconds) {
-        String waiting =
-                "select id from information_schema.processlist where state like '%semi-sync ACK%' and time >= ";
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> !server(node).ask(waiting + seconds).isEmpty());
     }
 }

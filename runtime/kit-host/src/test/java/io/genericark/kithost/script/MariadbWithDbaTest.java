@@ -1,0 +1,250 @@
+package io.genericark.kithost.script;
+
+import static io.genericark.testing.Prerequisites.require;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.genericark.api.Health;
+import io.genericark.api.RecoveryKit;
+import io.genericark.api.Replicable;
+import io.genericark.api.Replicable.Position;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kithost.SampleKits;
+import io.genericark.kithost.child.Children;
+import io.genericark.process.ProcessMarker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a DBA does to the servers while the kit runs them. */
+@Tag("long")
+class MariadbWithDbaTest extends MariadbReplicas {
+    private static final String RELEASE_0_3_0 = "1183d30a";
+
+    @Test
+    @Tag("safety")
+    void routineStatementsOnAReplicaLoseNoAcknowledgedRow() throws Exception {
+        begin(1, A, B);
+        load.during(server(A)::inserts, () -> server(B).ask("flush privileges"));
+        set.follow(B);
+        load.during(server(A)::inserts, () -> set.kill(A));
+
+        set.promote(B, 1);
+
+        settle(B, A);
+    }
+
+    @Test
+    void aReplicaThatAClientHasWrittenToIsNeitherCurrentNorPromoted() throws Exception {
+        begin(1, A, B, C);
+        server(B).ask("insert into shop.numbers values (-1); flush binary logs; flush privileges");
+
+        assertThatThrownBy(() -> set.follow(B))
+                .hasMessageContainingAll("a client has written to it", "ark data rebuild db node-b");
+        set.awaitFollowing(C);
+
+        server(C).ask("insert into shop.numbers values (-2)");
+        load.during(server(A)::inserts, () -> kit.remove(set.on(A)));
+        assertThat(set.position(C)).as("it is still a witness").isEqualTo(set.position(A));
+        set.choose(C, set.position(C), 1);
+        assertThatThrownBy(() -> kit.restore(set.on(C))).hasMessageContaining("a client has written to it");
+
+        Files.delete(server(C).data().resolve("ark-diverged"));
+        set.promote(C, 1);
+        set.rebuild(B);
+        settle(C, B);
+        assertThat(server(B).numbers()).contains("-2").doesNotContain("-1");
+    }
+
+    @Test
+    void aSessionFromBeforeThePromotionCannotWriteOutsideOfThePosition() throws Exception {
+        begin(0, A, B);
+        try (Load.Client early = server(B).inserts()) {
+            patiently().until(() -> sessions(B, "command = 'Sleep' and user = 'root'") > 0);
+            kit.remove(set.on(A));
+            set.promote(B, 0);
+
+            assertThat(early.write("-1")).isFalse();
+        }
+    }
+
+    @Test
+    void anUpgradeFindsTheCopyThatLostARowAndMixedVersionsAgreeOnPositions() throws Exception {
+        RecoveryKit released = releasedKit();
+        routine = "do 0";
+        define(A, B, C);
+        List.of(A, B, C).forEach(node -> set.install(node, released));
+        create(1, B, C);
+        server(B).ask("flush privileges");
+        server(A).ask("insert into shop.numbers values (-1); insert into shop.numbers values (-2)");
+        patiently().until(() -> server(B).ask("show slave status").toString().contains("out-of-order"));
+        set.follow(B);
+        patiently().until(() -> server(B).numbers().equals(List.of("-2")));
+
+        set.install(B, kit);
+        assertThatThrownBy(() -> set.follow(B)).hasMessageContaining("in place of a transaction of the primary");
+        set.rebuild(B);
+        server(B).ask(MariadbServer.ROUTINE);
+        settle(A, B, C);
+
+        switchOver(A, B, C);
+        server(B).ask("flush privileges");
+        switchOver(B, C, A);
+        set.install(A, kit);
+        settle(C, A, B);
+        server(A).ask(MariadbServer.ROUTINE);
+        switchOver(C, A, B);
+    }
+
+    private void switchOver(String from, String to, String third) throws Exception {
+        load.during(server(from)::inserts, () -> set.kitOf(from).remove(set.on(from)));
+        Position last = set.position(from);
+        assertThat(List.of(set.position(to), set.position(third))).containsOnly(last);
+        set.promote(to, 1);
+        assertThat(set.lead().position().offset()).isGreaterThan(last.offset());
+        settle(to, from, third);
+    }
+
+    /** One file, as a user may have copied it. */
+    private RecoveryKit releasedKit() throws Exception {
+        Path checkout = SampleKits.DIRECTORY.resolve("..");
+        assumeFalse(Files.exists(checkout.resolve(".git/shallow")), "this is a shallow clone; git fetch --unshallow");
+        Path scripts = Files.createDirectory(root.resolve("released"));
+        Process git = new ProcessBuilder(
+                        "git", "-C", checkout.toString(), "show", RELEASE_0_3_0 + ":scripts/mariadb.py")
+                .redirectOutput(scripts.resolve("mariadb.py").toFile())
+                .start();
+        require(git.waitFor() == 0, "this checkout has no commit " + RELEASE_0_3_0);
+        Path output = root.resolve("output");
+        Children children = new Children(output, new ProcessMarker("ARK_RUN", output.toString()));
+        ScriptKits kits = new ScriptKits(scripts, children, Python.SYSTEM, output.resolve("copies"));
+        List<RecoveryKit> loaded = new ArrayList<>();
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
+            kits.load(each -> loaded.add(each.kit()), _ -> {});
+            return !loaded.isEmpty();
+        });
+        return loaded.getFirst();
+    }
+
+    @Test
+    void neitherADelayNorABackupOnAReplicaHoldsUpAFailover() throws Exception {
+        begin(1, A, B, C);
+        server(C).ask("stop slave; change master to master_delay = 3600; start slave");
+        set.follow(C);
+        Process backup = holdBackupLock(B);
+        load.during(server(A)::inserts, () -> {});
+        set.awaitFollowing(B, C);
+        Position last = set.lead().position();
+        set.kill(A);
+
+        assertThat(List.of(set.position(B), set.position(C))).containsOnly(last);
+        assertThat(backup.isAlive()).isTrue();
+        set.promote(B, 1);
+
+        assertThat(backup.waitFor()).isNotZero();
+        assertThat(server(B).numbers()).containsAll(load.acknowledged());
+        theDelayedReplicaReportsATermThatItHasNotAppliedAndIsPromoted();
+    }
+
+    private void theDelayedReplicaReportsATermThatItHasNotAppliedAndIsPromoted() throws Exception {
+        set.follow(C);
+        load.during(server(B)::inserts, () -> {});
+        set.awaitFollowing(C);
+        Position last = set.lead().position();
+        set.kill(B, C);
+
+        assertThat(set.position(C)).isEqualTo(last);
+        assertThat(server(C).numbers()).isEmpty();
+        set.promote(C, 1);
+
+        settle(C, A, B);
+    }
+
+    private Process holdBackupLock(String node) throws Exception {
+        Process backup = server(node).begin("backup stage start; backup stage block_commit; do sleep(3600); do 0");
+        patiently().until(() -> sessions(node, "state = 'User sleep'") > 0);
+        return backup;
+    }
+
+    @Test
+    void aSwitchoverEndsALongWriteOrABackupAndShutsDownCleanly() throws Exception {
+        begin(1, A, B);
+        load.during(server(A)::inserts, () -> {});
+        Process update = server(A).begin("update shop.numbers set n = -n where sleep(3600) = 0");
+        patiently().until(() -> sessions(A, "state = 'User sleep'") > 0);
+
+        kit.remove(set.on(A));
+
+        assertThat(set.warnings(A)).singleElement().asString().contains("were ended", "running UPDATE");
+        assertThat(update.waitFor()).isNotZero();
+        assertThat(server(A).pidFile()).as("after a clean shutdown").doesNotExist();
+        set.promote(B, 1);
+        settle(B, A);
+
+        load.during(server(B)::inserts, () -> {
+            holdBackupLock(B);
+            kit.remove(set.on(B));
+        });
+
+        assertThat(server(B).pidFile()).doesNotExist();
+        assertThat(set.position(A)).isEqualTo(set.position(B));
+        set.promote(A, 1);
+        settle(A, B);
+        aKillIsReported();
+    }
+
+    private void aKillIsReported() throws Exception {
+        ((Replicable) kit).unfollow(set.on(B));
+        Process waiting = insertThatWaits(A, -1);
+
+        kit.remove(set.on(A));
+
+        assertThat(set.warnings(A)).singleElement().asString().contains("was killed", "waiting for a replica");
+        assertThat(waiting.waitFor()).isNotZero();
+    }
+
+    @Test
+    void aPrimaryWithAFullDiskIsGivenUp() throws Exception {
+        Path disk = Files.createDirectory(root.resolve("small"));
+        Services.needRoot();
+        Services.run("root", List.of("mount", "-t", "tmpfs", "-o", "size=200m,mode=755", "tmpfs", disk.toString()));
+        try {
+            define(A, B);
+            servers.put(A, new MariadbServer(disk.resolve(A)));
+            create(1, B);
+            load.during(server(A)::inserts, () -> {});
+            Services.run("root", List.of("sh", "-c", "! cat /dev/zero > \"$0\"/filler", disk.toString()));
+            Process stuck = server(A).begin("insert into shop.numbers select -seq from shop.seq_1_to_2000");
+            patiently().until(() -> server(A).ask("show processlist").toString().contains("Commit\tinsert"));
+            assertThat(kit.quickCheck(set.on(A))).isInstanceOf(Health.Failed.class);
+
+            kit.remove(set.on(A));
+
+            assertThat(set.warnings(A)).singleElement().asString().contains("was killed", "is full");
+            assertThat(stuck.waitFor()).isNotZero();
+            set.promote(B, 1);
+            Files.delete(disk.resolve("filler"));
+            settle(B, A);
+        } finally {
+            set.killAll();
+            Services.run("root", List.of("umount", "--lazy", disk.toString()));
+        }
+    }
+
+    private static ConditionFactory patiently() {
+        return await().atMost(Duration.ofMinutes(1));
+    }
+
+    private int sessions(String node, String condition) throws Exception {
+        return server(node)
+                .ask("select id from information_schema.processlist where " + condition)
+                .size();
+    }
+}
