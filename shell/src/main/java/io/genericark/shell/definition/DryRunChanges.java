@@ -14,13 +14,11 @@ import java.util.TreeSet;
 /** Collects changes. Each is tried on a copy of the state, with everything that nodes do about it, before the next one is chosen. */
 final class DryRunChanges {
     private final DryRun dryRun;
-    private final int underWay;
     private final List<Change> changes = new ArrayList<>();
     private final List<Kept> kept = new ArrayList<>();
 
     DryRunChanges(ClusterState state) {
         dryRun = new DryRun(state, 0).carryOut();
-        underWay = dryRun.steps().size();
     }
 
     /** The cluster after all changes so far. */
@@ -46,7 +44,6 @@ final class DryRunChanges {
 
     ChangePlan plan() {
         var steps = dryRun.steps().stream()
-                .skip(underWay)
                 .filter(step -> step.kind() != Step.Kind.DECIDED)
                 .toList();
         var outdated = new TreeSet<Tag>();

@@ -16,12 +16,15 @@ import io.genericark.core.rules.ReplicationForecast;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What commands would lead to if every node does its part and every action succeeds. Works on a copy of the state
+ * What commands would lead to if every node does its part and every action succeeds, except a remove that is blocked. Works on a copy of the state
  * with the cluster's own state machine; changes nothing else. Not safe for threads; one use.
  */
 public final class DryRun {
@@ -31,12 +34,18 @@ public final class DryRun {
     private static final String BY = "rehearsal";
 
     private ClusterState state;
+    /** The state before the commands that have yet to be carried out. */
+    private ClusterState baseline;
+
+    private final long startIndex;
     private final long atMillis;
     private final List<Step> steps = new ArrayList<>();
     private @Nullable Rejection refusal;
 
     public DryRun(ClusterState state, long atMillis) {
         this.state = state;
+        baseline = state;
+        startIndex = state.index();
         this.atMillis = atMillis;
     }
 
@@ -66,18 +75,76 @@ public final class DryRun {
         return this;
     }
 
-    /** Carries out what the state asks of every owner, until nothing is left to do. */
+    /**
+     * Carries out what the state asks of every owner, until nothing is left to do. Notes only the steps of hierarchies that the commands have
+     * changed: the others are on their way anyway.
+     */
     public DryRun carryOut() {
-        for (var pass = 0; pass < MAX_PASSES; pass++) {
-            var before = state;
-            for (var hierarchy : Hierarchies.all(state)) {
+        var changed = redirected();
+        untilSettled(hierarchy -> {
+            if (changed.contains(hierarchy.key()) || isChanged(hierarchy)) {
+                changed.add(hierarchy.key());
                 carryOut(hierarchy);
             }
+        });
+        // a changed hierarchy may wait for one of the others
+        untilSettled(hierarchy -> {
+            var noted = steps.size();
+            carryOut(hierarchy);
+            if (!changed.contains(hierarchy.key())) {
+                steps.subList(noted, steps.size()).clear();
+            }
+        });
+        baseline = state;
+        return this;
+    }
+
+    private void untilSettled(Consumer<Hierarchy> action) {
+        for (var pass = 0; pass < MAX_PASSES; pass++) {
+            var before = state;
+            Hierarchies.all(state).forEach(action);
             if (state.equals(before)) {
-                return this;
+                return;
             }
         }
-        return this;
+    }
+
+    private boolean isChanged(Hierarchy hierarchy) {
+        var placement = state.placementOf(hierarchy.key());
+        var owner = placement.owner();
+        return hierarchy.members().stream().anyMatch(tag -> {
+            var before = baseline.resources().get(tag);
+            return before == null
+                    || before.wanted() != isWanted(tag)
+                    || !asksTheSame(baseline.placementOf(tag), placement)
+                    || (owner != null && !baseline.statusOf(tag, owner).equals(state.statusOf(tag, owner)));
+        });
+    }
+
+    private static boolean asksTheSame(Placement one, Placement other) {
+        return one.phase() == other.phase()
+                && one.epoch() == other.epoch()
+                && one.release().asked() == other.release().asked();
+    }
+
+    /** The hierarchies that were moving already, and now arrive at another node. */
+    private Set<Tag> redirected() {
+        var moving = new HashSet<>(baseline.placements().keySet());
+        moving.removeIf(key -> baseline.placementOf(key).phase() != Phase.RELEASING);
+        if (!moving.isEmpty()) {
+            var without = new DryRun(baseline, atMillis).finishMoves().state();
+            var with = new DryRun(state, atMillis).finishMoves().state();
+            moving.removeIf(key -> Objects.equals(
+                    without.placementOf(key).owner(), with.placementOf(key).owner()));
+        }
+        return moving;
+    }
+
+    /** A remove has failed, and none of the commands asks for another attempt. */
+    private boolean staysBlocked(Placement placement) {
+        var release = placement.release();
+        return release.asked() <= startIndex
+                && release.blocked().keySet().stream().anyMatch(release::isLeft);
     }
 
     /**
@@ -107,7 +174,7 @@ public final class DryRun {
             var released = new ArrayList<Command>();
             state.placements().forEach((key, placement) -> {
                 var owner = placement.owner();
-                if (owner != null && placement.phase() == Phase.RELEASING) {
+                if (owner != null && placement.phase() == Phase.RELEASING && !staysBlocked(placement)) {
                     released.add(new Command.Released(owner, placement.incarnation(), placement.epoch(), key));
                 }
             });
@@ -121,7 +188,7 @@ public final class DryRun {
     private void carryOut(Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
         var owner = placement.owner();
-        if (owner == null || !state.isCurrent(owner, placement.incarnation())) {
+        if (owner == null || !state.isCurrent(owner, placement.incarnation()) || staysBlocked(placement)) {
             return;
         }
         var order = hierarchy.restoreOrder();
