@@ -256,7 +256,8 @@ public final class FakeCluster implements AdminService, AutoCloseable {
                                 new AdminReply.KitLogLine("TRACE", "ctx.gate() = null"),
                                 new AdminReply.KitLogLine("DEBUG", "at check (web.js:3)")),
                         List.of());
-            case AdminRequest.OneKit(String name) -> Samples.oneKit(name);
+            case AdminRequest.OneKit(String name) ->
+                name.contains(":") && kits.names().contains(name) ? kits : Samples.oneKit(name);
             case AdminRequest.KitFiles files -> Samples.KIT_FILES;
             case AdminRequest.InstallKit install -> new AdminReply.Submitted(install(install));
             case AdminRequest.Inspect inspect -> inspected(inspect);

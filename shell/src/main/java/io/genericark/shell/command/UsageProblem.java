@@ -3,6 +3,7 @@ package io.genericark.shell.command;
 import io.genericark.core.Message;
 import io.genericark.messages.Language;
 import io.genericark.shell.command.help.CommandHelp;
+import io.genericark.shell.command.help.HelpText;
 import io.genericark.shell.command.help.Suggestions;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -104,6 +105,11 @@ record UsageProblem(Message text, Message advice) {
         if (command.parent() == null && ofShell.isPresent()) {
             return new UsageProblem(
                     Message.of("{} is a command of the interactive shell", word), Message.of("Next: ark"));
+        }
+        if (command.parent() == null && HelpText.PROGRAMS.contains(word)) {
+            return new UsageProblem(
+                    Message.of("{} is another program, which only your login shell can start", word),
+                    Message.of("Next: {}", "ark " + String.join(" ", e.getUnmatched())));
         }
         return new UsageProblem(
                 Message.of("there is no command '{}' in {}", word, command.qualifiedName()),

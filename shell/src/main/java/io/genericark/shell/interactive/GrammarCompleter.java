@@ -7,13 +7,19 @@ import io.genericark.shell.command.completion.DescribedNames;
 import io.genericark.shell.command.help.CommandHelp;
 import io.genericark.shell.render.Printable;
 import io.genericark.shell.session.Console;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jline.reader.Candidate;
@@ -46,8 +52,11 @@ final class GrammarCompleter implements Completer {
     private final Console console;
     private final Map<String, String> environment;
     private final Language language;
+    private final Duration patience;
 
-    GrammarCompleter(Console console, Map<String, String> environment) {
+    /** @param patience how long Tab waits for names from the node or the file system */
+    GrammarCompleter(Console console, Map<String, String> environment, Duration patience) {
+        this.patience = patience;
         this.console = console;
         this.environment = environment;
         language = Language.of(environment);
@@ -71,13 +80,29 @@ final class GrammarCompleter implements Completer {
         if (before.isEmpty()) {
             candidates.addAll(OWN);
         }
-        candidates.addAll(ofGrammar(LineRunner.command(before), typed, GrammarCompleter::files));
+        candidates.addAll(ofGrammar(LineRunner.command(before), typed, this::files));
     }
 
-    private static List<Candidate> files(String typed) {
-        return FileNames.of(typed).stream()
-                .map(name -> candidate(name, null, 0))
-                .toList();
+    private List<Candidate> files(String typed) {
+        return inTime(() -> FileNames.of(typed).stream().map(name -> candidate(name, null, 0)));
+    }
+
+    /** None if the lookup takes too long: the node may be frozen, or a mount may hang. */
+    private List<Candidate> inTime(Supplier<Stream<Candidate>> lookup) {
+        var found = new FutureTask<>(() -> lookup.get().toList());
+        Thread.ofVirtual().start(found);
+        try {
+            return found.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return List.of();
+        } catch (InterruptedException ctrlC) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("completion failed unexpectedly; please report it", e);
+        } finally {
+            found.cancel(true);
+        }
     }
 
     /**
@@ -135,7 +160,11 @@ final class GrammarCompleter implements Completer {
         return option.inherited() ? 1 : 0;
     }
 
-    private static Stream<Candidate> values(ArgSpec argument, String typed) {
+    private Stream<Candidate> values(ArgSpec argument, String typed) {
+        return inTime(() -> lookUp(argument, typed)).stream();
+    }
+
+    private static Stream<Candidate> lookUp(ArgSpec argument, String typed) {
         var values = argument.completionCandidates();
         if (values == null) {
             return Stream.of();

@@ -50,25 +50,28 @@ public final class LineRunner {
     public int script(BufferedReader lines, IntUnaryOperator exitCode) throws IOException {
         var script = new ScriptLines(lines);
         for (var line = script.next(); line.isPresent(); line = script.next()) {
-            var text = line.get().text();
-            var code = exitCode.applyAsInt(run(text));
+            var code = exitCode.applyAsInt(run(line.get().text()));
             if (code != Exit.OK.code()) {
-                console.err()
-                        .println("ark: stopped at line " + line.get().number() + " (exit code " + code + "): "
-                                + text.strip().replaceAll("\\p{Cntrl}", " "));
-                if (FINDINGS.contains(code)) {
-                    console.err().println("Next: to continue whatever it finds, write: " + text.strip() + " " + ANYWAY);
-                }
-                console.err().flush();
+                tellStopped(line.get(), code);
                 return code;
             }
         }
         return Exit.OK.code();
     }
 
-    /** Runs one line; an empty line or a comment does nothing. */
+    /** Says that the commands after this one do not run. */
+    void tellStopped(ScriptLines.ScriptLine line, int code) {
+        var text = line.text().strip().replaceAll("\\p{Cntrl}", " ");
+        console.err().println("ark: stopped at line " + line.number() + " (exit code " + code + "): " + text);
+        if (FINDINGS.contains(code)) {
+            console.err().println("Next: to continue whatever it finds, write: " + text + " " + ANYWAY);
+        }
+        console.err().flush();
+    }
+
+    /** Runs one command, as {@link ScriptLines} returns it; an empty one does nothing. */
     public int run(String line) {
-        if (line.isBlank() || line.strip().startsWith("#")) {
+        if (line.isBlank()) {
             return Exit.OK.code();
         }
         var text = line.strip();

@@ -2,6 +2,7 @@ package io.genericark.shell.interactive;
 
 import io.genericark.shell.line.Words;
 import io.genericark.shell.session.Console;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -21,6 +22,9 @@ public final class LoginShellCompleter {
     private static final List<String> PROGRAMS =
             List.of("agent\tRuns a node.", "demo\tShows a failover on this machine.");
 
+    /** Longer than in the interactive shell, because this JVM has yet to load its classes. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
     private LoginShellCompleter() {}
 
     /** A line for each candidate, in the order to show: the word, and after a tab its description, if it has one. None for a file: the login shell completes those. */
@@ -34,7 +38,7 @@ public final class LoginShellCompleter {
         if (!before.isEmpty() && PROGRAMS.stream().anyMatch(program -> program.startsWith(before.getFirst() + "\t"))) {
             return List.of();
         }
-        var ofGrammar = new GrammarCompleter(console, environment)
+        var ofGrammar = new GrammarCompleter(console, environment, PATIENCE)
                 .ofGrammar(before, typed, _ -> List.of()).stream()
                         .filter(candidate -> PLAIN.matcher(candidate.value()).matches())
                         .sorted()

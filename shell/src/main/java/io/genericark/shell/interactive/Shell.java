@@ -1,6 +1,9 @@
 package io.genericark.shell.interactive;
 
+import io.genericark.core.Message;
+import io.genericark.messages.Language;
 import io.genericark.shell.command.ShellCommand;
+import io.genericark.shell.line.ScriptLines;
 import io.genericark.shell.line.Words;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
@@ -14,10 +17,13 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.jline.builtins.Less;
 import org.jline.builtins.Source;
 import org.jline.reader.EndOfFileException;
@@ -30,34 +36,41 @@ import org.jline.utils.Signals;
 
 /** The interactive shell on one terminal. Blocks until Ctrl-D or {@code exit}; for one thread. */
 public final class Shell {
-    private static final String QUIT = "quit";
+    private static final Set<String> LEAVING = Set.of(ShellCommand.EXIT.word(), "quit");
+    private static final Pattern AFTER_ROOT_PROMPT = Pattern.compile("(?m)^\\h*#\\h+ark\\h");
+    private static final Duration TAB_PATIENCE = Duration.ofSeconds(1);
     private static final String INTERRUPT = "INT";
     private static final String GREETING = "Tab completes, 'help' lists the commands, 'exit' leaves.";
 
     private final Terminal terminal;
-    private final LineReader reader;
     private final LineReader asker;
     private final LineRunner runner;
     private final Prompt prompt;
     private final Console console;
+    private final CommandHistory history;
+    private final Language language;
+    private final AtomicBoolean isInterrupted = new AtomicBoolean();
+    private int code = Exit.OK.code();
 
     private Shell(Terminal terminal, Map<String, String> environment, CommandHistory history) {
         this.terminal = terminal;
+        this.history = history;
+        language = Language.of(environment);
         console = new Console(
                 terminal.writer(), terminal.writer(), () -> page(terminal, environment), this::ask, Time.SYSTEM);
         runner = new LineRunner(console, environment, this::pageThrough);
-        prompt = new Prompt(console, environment);
-        reader = LineReaderBuilder.builder()
+        var reader = LineReaderBuilder.builder()
                 .appName("ark")
                 .terminal(terminal)
                 .parser(Words.parser())
-                .completer(new GrammarCompleter(console, environment))
+                .completer(new GrammarCompleter(console, environment, TAB_PATIENCE))
                 .history(history)
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 // a second Tab lists again: it must not put the first candidate into the line
                 .option(LineReader.Option.AUTO_MENU, false)
                 .build();
         history.attach(reader);
+        prompt = new Prompt(console, environment, reader);
         // answers are not commands: no completion, no history
         asker = LineReaderBuilder.builder()
                 .appName("ark")
@@ -105,14 +118,16 @@ public final class Shell {
     private int loop() {
         terminal.writer().println(GREETING);
         terminal.flush();
-        var code = Exit.OK.code();
+        // while the prompt waits for the node, Ctrl-C must not end the JVM
+        terminal.handle(Terminal.Signal.INT, _ -> {});
         while (true) {
             try {
-                var line = reader.readLine(prompt.text()).strip();
-                if (line.equals(ShellCommand.EXIT.word()) || line.equals(QUIT)) {
+                tellHistoryProblem();
+                var text = prompt.readLine();
+                tellHistoryProblem();
+                if (!goesOnAfter(text)) {
                     return code;
                 }
-                code = run(line);
             } catch (UserInterruptException ctrlC) {
                 endLineOfDumb();
                 code = Exit.INTERRUPTED.code();
@@ -122,12 +137,33 @@ public final class Shell {
         }
     }
 
+    /** Runs what was typed or pasted like a script, up to the first failure or Ctrl-C. False after {@code exit}. */
+    private boolean goesOnAfter(String text) {
+        var commands = ScriptLines.ofEditor(text);
+        if (commands.isEmpty() && AFTER_ROOT_PROMPT.matcher(text).find()) {
+            tell(Message.of("nothing was run, because '#' begins a comment. Next: enter the command without it"));
+        }
+        for (var command : commands) {
+            if (LEAVING.contains(command.text().strip())) {
+                return false;
+            }
+            code = run(command.text());
+            if (code != Exit.OK.code() || isInterrupted.get()) {
+                if (commands.size() > 1) {
+                    runner.tellStopped(command, isInterrupted.get() ? Exit.INTERRUPTED.code() : code);
+                }
+                break;
+            }
+        }
+        return true;
+    }
+
     /** Ctrl-C interrupts the command, not the shell. */
     private int run(String line) {
         var me = Thread.currentThread();
-        var interrupted = new AtomicBoolean();
+        isInterrupted.set(false);
         var before = terminal.handle(Terminal.Signal.INT, signal -> {
-            interrupted.set(true);
+            isInterrupted.set(true);
             me.interrupt();
         });
         try {
@@ -136,11 +172,21 @@ public final class Shell {
             terminal.handle(Terminal.Signal.INT, before);
             // an interrupt that came too late must not end the next command
             var late = Thread.interrupted();
-            if (late || interrupted.get()) {
+            if (late || isInterrupted.get()) {
+                isInterrupted.set(true);
                 console.err().println();
             }
             console.err().flush();
         }
+    }
+
+    private void tellHistoryProblem() {
+        history.takeProblem().ifPresent(this::tell);
+    }
+
+    private void tell(Message message) {
+        console.err().println("ark: " + language.text(message));
+        console.err().flush();
     }
 
     /** On a dumb terminal JLine leaves the cursor after {@code ^C}. */

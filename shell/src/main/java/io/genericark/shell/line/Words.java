@@ -4,30 +4,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jline.reader.EOFError;
+import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 import org.jline.reader.SyntaxError;
 import org.jline.reader.impl.DefaultParser;
 
 /** The words of a command line, with quotes and backslashes as in a shell. Pure. */
 public final class Words {
-    private static final String PROGRAM = "ark";
-    private static final char NO_BREAK_SPACE = '\u00A0';
+    private static final Pattern PROGRAM = Pattern.compile("(.*/)?ark");
     private static final char ESCAPE = '\u001B';
     private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)((?:\\\\{2})*)\\\\\n");
 
     private Words() {}
 
-    /** For a line reader: it reads on while a line ends in a backslash. */
+    /** For a line reader: it reads on while the last command is continued. */
     public static DefaultParser parser() {
-        var parser = plainParser();
-        parser.setEofOnEscapedNewLine(true);
-        return parser;
-    }
-
-    private static DefaultParser plainParser() {
-        var parser = new DefaultParser();
-        parser.setEscapeChars(new char[] {'\\'});
-        return parser;
+        return new DefaultParser() {
+            @Override
+            public ParsedLine parse(String line, int cursor, ParseContext context) {
+                if (context == ParseContext.ACCEPT_LINE && ScriptLines.isUnfinished(line)) {
+                    throw new EOFError(-1, -1, "the command is continued", "newline");
+                }
+                return super.parse(line, cursor, context);
+            }
+        };
     }
 
     /**
@@ -38,13 +38,14 @@ public final class Words {
     public static List<String> of(String line) {
         try {
             var text = AnsiQuotes.replaced(CONTINUED.matcher(line).replaceAll("$1"));
-            var parser = plainParser();
+            var parser = new DefaultParser();
             parser.setEofOnUnclosedQuote(true);
             var words = new ArrayList<>(parser.parse(text, text.length(), Parser.ParseContext.ACCEPT_LINE)
                     .words());
             words.removeIf(String::isEmpty);
             requirePlainNames(words);
-            return words.size() > 1 ? withoutProgram(words) : words;
+            var own = withoutProgram(words);
+            return own.isEmpty() ? words : own;
         } catch (EOFError open) {
             throw new IllegalArgumentException("unclosed quote", open);
         } catch (SyntaxError e) {
@@ -57,9 +58,6 @@ public final class Words {
         for (var word : words) {
             var isName = word.startsWith("-") || word.equals(words.getFirst());
             var name = isName ? word.split("=", 2)[0] : "";
-            if (name.indexOf(NO_BREAK_SPACE) >= 0) {
-                throw new IllegalArgumentException("'" + word + "' contains a non-breaking space. Next: retype it");
-            }
             if (name.indexOf(ESCAPE) >= 0) {
                 throw new IllegalArgumentException("'"
                         + word.replace(ESCAPE, ' ').strip() + "' has colour codes, as text from a terminal may have."
@@ -68,8 +66,11 @@ public final class Words {
         }
     }
 
-    /** Accepts lines pasted from another prompt, with {@code ark} in front. */
+    /** Accepts lines pasted from another prompt, with {@code ark}, {@code ./ark} or {@code sudo ark} in front. */
     public static List<String> withoutProgram(List<String> words) {
-        return !words.isEmpty() && words.getFirst().equals(PROGRAM) ? words.subList(1, words.size()) : words;
+        var at = words.indexOf("sudo") == 0 ? 1 : 0;
+        return at < words.size() && PROGRAM.matcher(words.get(at)).matches()
+                ? words.subList(at + 1, words.size())
+                : words;
     }
 }

@@ -16,6 +16,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -57,7 +58,8 @@ class GrammarCompleterTest {
         var nowhere = new PrintWriter(Writer.nullWriter());
         var completer = new GrammarCompleter(
                 Console.plain(nowhere, nowhere, Time.SYSTEM),
-                Map.of("ARK_SOCKET", dir.resolve("admin.sock").toString()));
+                Map.of("ARK_SOCKET", dir.resolve("admin.sock").toString()),
+                Duration.ofMinutes(1));
         var found = new ArrayList<Candidate>();
         try (var terminal =
                 new DumbTerminal(java.io.InputStream.nullInputStream(), java.io.OutputStream.nullOutputStream())) {

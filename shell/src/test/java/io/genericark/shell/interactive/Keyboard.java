@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.genericark.shell.session.NodeAccess;
+import io.genericark.shell.session.Time;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
@@ -46,12 +48,14 @@ final class Keyboard implements AutoCloseable {
 
     Keyboard(Kind kind, Path socket, CommandHistory history) throws IOException {
         this.kind = kind;
-        var terminal = terminal(new PipedInputStream(keys));
+        var _ = new NodeAccess(socket, Time.SYSTEM)
+                .bareSnapshot(); // loads classes, which the prompt would not wait for
+        var terminal = terminal(new PipedInputStream(keys, 1 << 16));
         end = CompletableFuture.supplyAsync(
                 () -> Shell.on(terminal, Map.of("ARK_SOCKET", socket.toString()), history),
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name("shell").daemon().factory()));
-        sees("ark(demo@node-b)> ");
+        sees("demo@node-b)> ");
     }
 
     private Terminal terminal(PipedInputStream in) throws IOException {
@@ -67,6 +71,11 @@ final class Keyboard implements AutoCloseable {
         }
         keys.flush();
         return this;
+    }
+
+    /** Pastes as a terminal with bracketed paste does, which sends each LF as CR, and presses Enter. */
+    Keyboard pastes(String text) throws IOException {
+        return types("\u001b[200~", text.replace('\n', '\r'), "\u001b[201~", ENTER);
     }
 
     /** Begins a line that Ctrl-C will drop. On a dumb terminal the system holds the line until Enter, so the shell never gets it. */

@@ -24,11 +24,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @org.junit.jupiter.api.Tag("ci")
 class ShellTest {
     private static final Tag WEB = new Tag("web");
-    private static final String PROMPT = "ark(demo@node-b)> ";
+    /** After a late answer, only this part is drawn again. */
+    private static final String PROMPT = "demo@node-b)> ";
 
     @TempDir
     private Path dir;
@@ -173,6 +175,102 @@ class ShellTest {
             shell.types("why nix", ENTER).sees("no resource and no node nix").sees(PROMPT);
             shell.types("exit", ENTER);
             assertThat(shell.ended()).isEqualTo(Exit.NOT_FOUND.code());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void aPasteRunsLineByLineUpToTheFirstFailure(String lineEnd) throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            shell.pastes("""
+                    # it's a runbook
+                    $ ark resource create mail --kit web.sh \\
+                        --param port=25   # the usual one
+
+                    ark restore nix
+                    ark restore mail
+                    """.replace("\n", lineEnd));
+            shell.sees("stopped at line 5 (exit code 4): ark restore nix").sees(PROMPT);
+        }
+        assertThat(cluster.state().resources().get(new Tag("mail"))).satisfies(mail -> {
+            assertThat(mail.parameters()).containsEntry("port", "25");
+            assertThat(mail.wanted()).isFalse();
+        });
+    }
+
+    @Test
+    void aQuestionInAPasteIsAskedAndExitEndsIt() throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            shell.pastes("switchover web --to node-b\nexit # done\nremove web --yes\n");
+            shell.sees("Continue? [y/N]").types("y", ENTER).sees("web is in service on node-b");
+            assertThat(shell.ended()).isZero();
+        }
+        assertThat(cluster.state().placementOf(WEB).owner()).isEqualTo(FakeCluster.B);
+    }
+
+    @Test
+    void ctrlCEndsTheWholePaste() throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            shell.pastes("watch node list\nremove web --yes\n").sees("witness").typesCtrlC();
+            shell.sees("stopped at line 1").sees(PROMPT);
+        }
+        assertThat(cluster.state().placementOf(WEB).owner()).isEqualTo(FakeCluster.A);
+    }
+
+    @Test
+    void aContinuedLineWaitsForItsRestInATerminalWithoutBracketedPaste() throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            shell.types("switchover web --to node-b --yes \\ \r\n", "  --plan", ENTER);
+            shell.sees("To carry out exactly this plan").sees(PROMPT);
+        }
+        assertThat(cluster.state().placementOf(WEB).owner()).isEqualTo(FakeCluster.A);
+    }
+
+    @Test
+    void aCommandAfterThePromptOfRootIsNotDroppedSilently() throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            shell.pastes("# ark status\n").sees("nothing was run").sees(PROMPT);
+        }
+    }
+
+    @Test
+    void neitherThePromptNorTabWaitsForAFrozenNode() throws IOException {
+        try (var shell = shell(Kind.FULL)) {
+            synchronized (cluster) { // it answers nothing while we hold its lock
+                shell.types("version", ENTER).sees("ark(no answer)> ");
+                shell.types("why w", TAB, "eb --help", ENTER).sees("Usage:").sees("ark(no answer)> ");
+            }
+            shell.sees("demo@node-b");
+        }
+    }
+
+    @Test
+    void itWorksWhereNoHistoryCanBeCreated() throws IOException {
+        var home = Files.createFile(dir.resolve("not a directory"));
+        try (var shell = new Keyboard(Kind.FULL, socket(), CommandHistory.in(home.resolve(".ark")))) {
+            shell.types("why web", ENTER).sees("web is ISP on node-a").sees(PROMPT);
+            shell.types(UP, ENTER).sees("web is ISP on node-a").sees(PROMPT);
+            assertThat(shell.raw()).containsOnlyOnce("the history is not saved");
+        }
+    }
+
+    @Test
+    void itSaysOnceThatTheHistoryCannotBeSavedAnyMore() throws IOException {
+        try (var shell = new Keyboard(Kind.FULL, socket(), CommandHistory.in(dir.resolve("ark")))) {
+            Files.delete(dir.resolve("ark/history"));
+            Files.createDirectory(dir.resolve("ark/history"));
+            shell.types("why web", ENTER).sees("web is ISP on node-a").sees(PROMPT);
+            shell.types("version", ENTER, UP, UP, ENTER).sees("web is ISP on node-a");
+            assertThat(shell.raw()).containsOnlyOnce("the history is not saved");
+        }
+    }
+
+    @Test
+    void itWorksWithAHistoryThatIsNotText() throws IOException {
+        Files.write(dir.resolve("history"), new byte[] {'1', ':', (byte) 0xE3, '\n'});
+        try (var shell = new Keyboard(Kind.FULL, socket(), CommandHistory.in(dir))) {
+            shell.types("why web", ENTER).sees("web is ISP on node-a");
+            assertThat(shell.raw()).containsOnlyOnce("the history is not saved");
         }
     }
 

@@ -13,12 +13,8 @@ import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.session.Time;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.text.UnknownEncodingException;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringReader;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,8 +100,7 @@ public final class DefinitionFile {
                                 file,
                                 file));
             }
-            if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))
-                    && !text.startsWith(ClusterExportCommand.HEADING.strip())) {
+            if (ScriptLines.of(text).isEmpty() && !text.startsWith(ClusterExportCommand.HEADING.strip())) {
                 throw new CommandFailure(
                         Exit.USAGE,
                         Message.of(
@@ -130,21 +125,8 @@ public final class DefinitionFile {
 
     /** The same, run on this cluster. */
     static Definition of(String text, String name, InMemoryCluster cluster, InMemoryKits kits, Grammar grammar) {
-        return new DefinitionFile(cluster, kits, name, grammar)
-                .run(new ScriptLines(new BufferedReader(new StringReader(text))));
-    }
-
-    private Definition run(ScriptLines script) {
-        try {
-            for (var line = script.next(); line.isPresent(); line = script.next()) {
-                if (!line.get().isEmpty()) {
-                    run(line.get());
-                }
-            }
-            return cluster.definition();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // a text in memory has none
-        }
+        ScriptLines.of(text).forEach(new DefinitionFile(cluster, kits, name, grammar)::run);
+        return cluster.definition();
     }
 
     private void run(ScriptLines.ScriptLine line) {

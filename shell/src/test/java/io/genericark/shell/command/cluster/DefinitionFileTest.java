@@ -106,8 +106,6 @@ class DefinitionFileTest {
                 "resource create web --kit web --extend node-x:1 | 4 | there is no node node-x",
                 "resource depend web pg                 | 4 | there is no resource web",
                 "resource create web --kit 'web         | 2 | unclosed quote",
-                "resource\u00A0create web --kit web    | 2 | 'resource\u00A0create' contains a non-breaking space",
-                "resource create web --kit\u00A0web    | 2 | '--kit\u00A0web' contains a non-breaking space",
                 "\u001B[32mresource\u001B[0m create web --kit web | 2 | '[32mresource [0m' has colour codes",
                 "resource create web --kit web --parm a=b | 2 | ark resource create has no option --parm"
             })

@@ -1,0 +1,135 @@
+package io.genericark.shell.line;
+
+import java.util.regex.Pattern;
+
+/**
+ * Joins the lines of one command, and leaves out what is not part of it: comments, prompts, and the invisible characters of text that was
+ * copied from a document. Quoted and escaped text stays as it is. For one thread and one command.
+ */
+final class CommandText {
+    /** How a line ends. */
+    enum Ending {
+        /** It has words, and they are the last. */
+        COMPLETE,
+        /** With a backslash. */
+        CONTINUED,
+        /** It is blank, or only a comment. */
+        EMPTY
+    }
+
+    private static final String NO_BREAK_SPACES = "\u00A0\u2007\u202F";
+    private static final String ZERO_WIDTH = "\u200B\uFEFF";
+    private static final String BLANK = "[\\p{javaWhitespace}" + NO_BREAK_SPACES + ZERO_WIDTH + "]";
+    private static final char UNQUOTED = ' ';
+
+    private static final Pattern PROMPT = pattern(BLANK + "*\\$(" + BLANK + "|$)");
+    private static final Pattern SECOND_PROMPT = pattern("> ");
+    private static final Pattern SECOND_PROMPT_AND_OPTION = pattern("> +(?=--)");
+    private static final Pattern NO_WORDS = pattern(BLANK + "*(#.*)?");
+    private static final Pattern OPTION = pattern(BLANK + "*-");
+    private static final Pattern CONTINUED_COMMENT = pattern(".*" + BLANK + "\\\\" + BLANK + "*");
+    private static final Pattern END_OF_WORD = pattern(BLANK + "|$");
+    private static final Pattern END_OF_VALUE = pattern(BLANK + "|--|[#|>\\\\]|$");
+
+    /** Free text must follow these, so {@code --reason #4711} has no comment. */
+    private static final Pattern BEFORE_TEXT = pattern("\\s(--reason|--id|\\|\\s+grep(\\s+-[iv]+)*)\\s+$");
+
+    private final StringBuilder text = new StringBuilder();
+    private int wordStart;
+    private char quote = UNQUOTED;
+    private boolean hasPrompt;
+    private boolean isSeparatedByNoBreakSpaces;
+
+    /** True when the line cannot begin a command: it has no words, or begins with an option. */
+    static boolean beginsNoCommand(String line) {
+        return NO_WORDS.matcher(line).matches() || isAt(OPTION, line, 0);
+    }
+
+    Ending append(String line) {
+        var before = text.length();
+        for (var at = afterPrompt(line); at < line.length(); at++) {
+            var next = line.charAt(at);
+            if (next == '\\') {
+                if (at + 1 == line.length()
+                        || (isBetweenWords() && isRest(NO_WORDS, line, at + 1) && isAt(END_OF_WORD, line, at + 1))) {
+                    return Ending.CONTINUED;
+                }
+                text.append(next).append(line.charAt(++at));
+            } else if (quote != UNQUOTED) {
+                text.append(next);
+                quote = next == quote ? UNQUOTED : quote;
+            } else if (next == '#' && isBetweenWords() && !isFreeText()) {
+                if (!isBlank() && isRest(CONTINUED_COMMENT, line, at)) {
+                    return Ending.CONTINUED;
+                }
+                break;
+            } else {
+                appendUnquoted(line, at);
+            }
+        }
+        return text.substring(before).isBlank() ? Ending.EMPTY : Ending.COMPLETE;
+    }
+
+    private void appendUnquoted(String line, int at) {
+        var next = line.charAt(at);
+        if (Character.isWhitespace(next)) {
+            endWord(next);
+        } else if (NO_BREAK_SPACES.indexOf(next) >= 0 && (isSeparatedByNoBreakSpaces || !isInsideValue(line, at))) {
+            isSeparatedByNoBreakSpaces |= !isBetweenWords();
+            endWord(' ');
+        } else if (ZERO_WIDTH.indexOf(next) < 0 || !(isBetweenWords() || isAt(END_OF_WORD, line, at + 1))) {
+            text.append(next);
+            quote = next == '\'' || next == '"' ? next : UNQUOTED;
+        }
+    }
+
+    private void endWord(char separator) {
+        wordStart = text.append(separator).length();
+    }
+
+    /** Without a {@code $} before the command, {@code > FILE} is a redirection. */
+    private int afterPrompt(String line) {
+        var isFirst = text.isEmpty();
+        var prompt = (isFirst ? PROMPT : hasPrompt ? SECOND_PROMPT : SECOND_PROMPT_AND_OPTION).matcher(line);
+        if (quote != UNQUOTED || !prompt.lookingAt()) {
+            return 0;
+        }
+        hasPrompt |= isFirst;
+        return prompt.end();
+    }
+
+    private boolean isBetweenWords() {
+        return wordStart == text.length();
+    }
+
+    private boolean isFreeText() {
+        return BEFORE_TEXT.matcher(text).region(0, wordStart).find();
+    }
+
+    private boolean isInsideValue(String line, int at) {
+        return !isBetweenWords()
+                && (text.indexOf("=", wordStart) >= 0 || isFreeText())
+                && !isAt(END_OF_VALUE, line, at + 1);
+    }
+
+    boolean isBlank() {
+        return toString().isBlank();
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+
+    private static boolean isAt(Pattern pattern, String line, int at) {
+        return pattern.matcher(line).region(at, line.length()).lookingAt();
+    }
+
+    private static boolean isRest(Pattern pattern, String line, int at) {
+        return pattern.matcher(line).region(at, line.length()).matches();
+    }
+
+    private static Pattern pattern(String regex) {
+        return Pattern.compile(regex, Pattern.DOTALL);
+    }
+}
