@@ -18,6 +18,7 @@
     <module>core</module>
     <module>runtime</module>
     <module>plugins/aws-support</module>
+    <module>plugins/vip-routing</module>
     <module>plugins/ec2-routetable</module>
     <module>plugins/ip-address</module>
     <module>plugins/elastic-ip</module>
@@ -27,7 +28,9 @@
     <module>plugins/route53</module>
     <module>plugins/nlb-health</module>
     <module>plugins/cross-region-tgw</module>
+    <module>shell/importers</module>
     <module>shell</module>
+    <module>shell/web</module>
     <module>dist</module>
     <module>testbed</module>
     <module>testbed/simulation</module>
@@ -146,6 +149,7 @@
       <dependency><groupId>io.genericark</groupId><artifactId>runtime-alert-sender</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>runtime-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>vip-routing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ec2-routetable</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>ip-address</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>elastic-ip</artifactId><version>${project.version}</version></dependency>
@@ -155,7 +159,9 @@
       <dependency><groupId>io.genericark</groupId><artifactId>route53-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>nlb-health</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>cross-region-tgw</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>shell-importers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.genericark</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.genericark</groupId><artifactId>shell-web</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

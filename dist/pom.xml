@@ -22,7 +22,9 @@
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-node</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-kit-host</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>shell</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>shell-web</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>aws-support</artifactId></dependency><!-- the kit-host lends it to kits -->
+    <dependency><groupId>io.genericark</groupId><artifactId>vip-routing</artifactId></dependency><!-- this, too -->
     <dependency><groupId>org.graalvm.polyglot</groupId><artifactId>python</artifactId><type>pom</type><scope>runtime</scope></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>ec2-routetable</artifactId></dependency>
     <dependency><groupId>io.genericark</groupId><artifactId>elastic-ip</artifactId></dependency>

@@ -29,7 +29,9 @@ final class ClusterTexts {
                             "runtime/config",
                             "runtime/kit-client",
                             "runtime/kit-host",
-                            "shell")
+                            "shell",
+                            "shell/importers",
+                            "shell/web")
                     .map(module -> module + "/src/main/java")
                     .toList());
     private static final String DIAGNOSTIC = "Diagnostic\\.(error|warning|note)";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.messages.Language;
 import io.genericark.messages.MessageCatalogue;
 import io.genericark.shell.SourceTexts.Text;
+import io.genericark.testing.EnglishProse;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -29,6 +29,7 @@ import io.genericark.shell.view.OperationView;
 import io.genericark.shell.view.QuorumView;
 import io.genericark.shell.view.StatusView;
 import io.genericark.shell.view.WhyView;
+import io.genericark.testing.EnglishProse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

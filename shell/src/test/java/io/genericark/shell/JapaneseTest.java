@@ -3,6 +3,7 @@ package io.genericark.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.messages.Language;
+import io.genericark.testing.EnglishProse;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

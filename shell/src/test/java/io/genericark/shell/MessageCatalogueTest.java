@@ -132,7 +132,7 @@ class MessageCatalogueTest {
     }
 
     private static List<String> ofThePage() throws IOException {
-        var written = sources("shell/src/main/resources/io/genericark/shell/ui").stream()
+        var written = sources("shell/web/src/main/resources/io/genericark/shell/ui").stream()
                 .flatMap(script -> matches("(?<=\\bt\\(')[^']*", script).stream());
         return Stream.concat(written, PolicyTable.rows().map(row -> row.summary()))
                 .toList();
@@ -146,6 +146,8 @@ class MessageCatalogueTest {
                 "runtime/alerts/src/main/java",
                 "runtime/alert-sender/src/main/java",
                 "shell/src/main/java",
+                "shell/importers/src/main/java",
+                "shell/web/src/main/java",
                 "testbed/src/main/java/io/genericark/demo/prompt")) {
             for (var source : sources(directory)) {
                 var code = NOT_SHOWN.matcher(source).replaceAll("");

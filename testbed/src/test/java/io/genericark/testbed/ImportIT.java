@@ -40,7 +40,8 @@ class ImportIT {
     void theUsualLayoutsPassValidationAsTheyAreAndWhenCompleted() throws IOException {
         requireFile(Path.of("/usr/lib/ocf/resource.d/heartbeat/SAPInstance"), "resource-agents");
         try (var cluster = ScriptCluster.withSample("filesystem", directory, List.of(A, B), "");
-                var files = Files.list(ROOT.resolve("shell/src/test/resources/io/genericark/shell/pacemaker"))) {
+                var files =
+                        Files.list(ROOT.resolve("shell/importers/src/test/resources/io/genericark/shell/pacemaker"))) {
             var scripts = new Installation(ROOT, ROOT)
                     .withOnly(List.of("drbd", "filesystem", "postgresql.py", "vsphere.py"), directory.resolve("own"))
                     .scripts();

@@ -1,9 +1,9 @@
-package io.genericark.shell.line;
+package io.genericark.text;
 
 import java.util.Locale;
 
 /**
- * A command as text that {@link Words} reads back as the same words, whatever they contain. Bash does, too. For one thread.
+ * A command as text that {@code Words} reads back as the same words, whatever they contain. Bash does, too. For one thread.
  *
  * <pre>
  * port=80                 letters, digits and harmless signs stay as they are

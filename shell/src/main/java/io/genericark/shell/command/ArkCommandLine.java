@@ -104,7 +104,7 @@ public final class ArkCommandLine {
     }
 
     /** The same inside a node or for the web UI, which must not read the files that the words name. */
-    static int execute(NodeAccess node, Console console, List<String> words) {
+    public static int execute(NodeAccess node, Console console, List<String> words) {
         return create(new Ark(console, node), console, neededFor(words))
                 .setExpandAtFiles(false)
                 .execute(words.toArray(String[]::new));

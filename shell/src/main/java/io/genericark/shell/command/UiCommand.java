@@ -5,20 +5,11 @@ import io.genericark.core.Message;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
-import io.genericark.shell.ui.PageApi;
-import io.genericark.shell.ui.PageServer;
-import io.genericark.shell.ui.PageUser;
-import io.genericark.shell.ui.PemFiles;
-import io.genericark.shell.ui.ServiceAddress;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -66,84 +57,18 @@ final class UiCommand extends Subcommand implements Callable<Integer> {
         if (link && (service || readOnly)) {
             throw new CommandFailure(Exit.USAGE, "--link cannot be combined with --service or --read-only");
         }
+        var page = ServiceLoader.load(WebPage.class, WebPage.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("this build lacks the module shell-web"));
         if (link) {
-            printLink();
+            page.printLink(ark());
         } else {
-            serve();
+            page.serve(ark(), options());
         }
         return Exit.OK.code();
     }
 
-    private void printLink() {
-        var token = ark().node().issueToken();
-        try {
-            var page = ServiceAddress.find(ark().node().socket())
-                    .orElseThrow(() -> new CommandFailure(
-                            Exit.UNREACHABLE,
-                            "the web UI does not run as a service here. Next: systemctl enable --now ark-ui, or for"
-                                    + " yourself alone: ark ui"));
-            announce(PageServer.link(page, token));
-        } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot read the address of the service: {}", e));
-        }
-    }
-
-    private void serve() {
-        try (var server = start(address())) {
-            if (service) {
-                publish(server.page());
-            } else {
-                ark().tell(
-                                "The link works once and carries your rights; the next one appears when it is used. Ctrl-C ends the"
-                                        + " page.");
-                new CountDownLatch(1).await();
-            }
-        } catch (InterruptedException ctrlC) {
-            ark().tell("the page is no longer served");
-        }
-    }
-
-    private PageServer start(PageServer.Address address) {
-        var node = ark().node();
-        node.snapshot(); // a wrong socket is reported here, not in the browser
-        var time = ark().console().time();
-        var api = new PageApi(new PageCommands(), Optional.empty(), time);
-        var limit = readOnly ? Permission.READ : Permission.CHANGE;
-        try {
-            return service
-                    ? PageServer.startService(address, api, time, node, limit)
-                    : PageServer.start(address, api, time, PageUser.ofThisProcess(limit, () -> node), this::announce);
-        } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "cannot listen on {}, port {}: {}. Next: ark ui --port 0, or if the service runs: ark ui --link",
-                            listen,
-                            port,
-                            e.getMessage()));
-        }
-    }
-
-    /** Until this process is stopped. */
-    private void publish(URI page) throws InterruptedException {
-        try (var _ = ServiceAddress.publish(ark().node().socket(), page)) {
-            ark().tell(Message.of("serving {}. Each user gets a link with: ark ui --link", page));
-            new CountDownLatch(1).await();
-        } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "cannot write the address of the service: {}. Next: run it as root, or as the user of the node",
-                            e));
-        }
-    }
-
-    private void announce(URI link) {
-        ark().console().out().println(link);
-        ark().console().out().flush();
-    }
-
-    private PageServer.Address address() {
+    private WebPage.Options options() {
         if (port < 0 || port > HIGHEST_PORT) {
             throw new CommandFailure(Exit.USAGE, Message.of("--port must be from 0 to {}, not {}", HIGHEST_PORT, port));
         }
@@ -165,10 +90,8 @@ final class UiCommand extends Subcommand implements Callable<Integer> {
                             port,
                             port));
         }
-        var tls = certificate == null || key == null
-                ? Optional.<SSLContext>empty()
-                : Optional.of(PemFiles.serverContext(certificate, key));
-        return new PageServer.Address(socket, host(address), tls);
+        return new WebPage.Options(
+                socket, host(address), certificate, key, readOnly ? Permission.READ : Permission.CHANGE, service);
     }
 
     private String host(InetAddress address) {

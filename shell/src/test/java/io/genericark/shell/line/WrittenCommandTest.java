@@ -3,6 +3,7 @@ package io.genericark.shell.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.genericark.text.WrittenCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;

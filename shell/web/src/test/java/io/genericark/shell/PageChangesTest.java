@@ -11,7 +11,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
 import io.genericark.messages.Language;
-import io.genericark.shell.command.PageCommands;
+import io.genericark.shell.command.page.PageCommands;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.session.Time;
 import io.genericark.shell.ui.Change;

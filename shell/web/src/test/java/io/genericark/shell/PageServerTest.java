@@ -11,7 +11,7 @@ import io.genericark.admin.AdminServer;
 import io.genericark.admin.Permission;
 import io.genericark.core.command.Command;
 import io.genericark.core.history.OperationKind;
-import io.genericark.shell.command.PageCommands;
+import io.genericark.shell.command.page.PageCommands;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.ui.PageApi;

@@ -7,7 +7,7 @@ import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.AwsPlace;
 import io.genericark.demo.cluster.DemoCluster;
 import io.genericark.demo.cluster.ScenarioFailed;
-import io.genericark.shell.command.PageCommands;
+import io.genericark.shell.command.page.PageCommands;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;

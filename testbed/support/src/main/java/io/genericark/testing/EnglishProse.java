@@ -1,4 +1,4 @@
-package io.genericark.shell;
+package io.genericark.testing;
 
 import java.util.regex.Pattern;
 

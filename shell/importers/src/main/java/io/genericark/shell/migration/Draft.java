@@ -2,8 +2,8 @@ package io.genericark.shell.migration;
 
 import io.genericark.core.Tag;
 import io.genericark.core.TagRules;
-import io.genericark.shell.line.WrittenCommand;
 import io.genericark.shell.migration.TranslatedResource.Goal;
+import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.genericark.shell.migration;
 
-import io.genericark.shell.line.WrittenCommand;
+import io.genericark.text.WrittenCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package io.genericark.shell.pacemaker;
 
 import static io.genericark.shell.migration.TranslatedResource.BLANK;
 
-import io.genericark.shell.line.WrittenCommand;
+import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

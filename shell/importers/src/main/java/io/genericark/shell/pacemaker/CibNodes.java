@@ -1,6 +1,6 @@
 package io.genericark.shell.pacemaker;
 
-import io.genericark.shell.line.WrittenCommand;
+import io.genericark.text.WrittenCommand;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

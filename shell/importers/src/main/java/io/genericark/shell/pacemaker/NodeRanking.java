@@ -1,9 +1,9 @@
 package io.genericark.shell.pacemaker;
 
-import io.genericark.shell.line.WrittenCommand;
 import io.genericark.shell.migration.Draft;
 import io.genericark.shell.migration.TranslatedResource;
 import io.genericark.shell.pacemaker.CibConstraints.Apart;
+import io.genericark.text.WrittenCommand;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

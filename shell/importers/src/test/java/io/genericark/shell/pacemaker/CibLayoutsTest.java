@@ -3,9 +3,9 @@ package io.genericark.shell.pacemaker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.messages.Language;
-import io.genericark.shell.EnglishProse;
 import io.genericark.shell.migration.TranslationText;
 import io.genericark.shell.migration.UnreadableConfigurationException;
+import io.genericark.testing.EnglishProse;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;

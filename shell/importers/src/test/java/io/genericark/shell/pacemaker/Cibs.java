@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class Cibs {
     static final Path DIRECTORY = Path.of(
             Objects.requireNonNullElse(System.getProperty("ark.root"), ".."),
-            "shell/src/test/resources/io/genericark/shell/pacemaker");
+            "shell/importers/src/test/resources/io/genericark/shell/pacemaker");
 
     private Cibs() {}
 

@@ -15,7 +15,7 @@ import io.genericark.shell.command.syntax.Durations;
 import io.genericark.shell.command.syntax.PolicyTable;
 import io.genericark.shell.definition.Definition;
 import io.genericark.shell.definition.Push;
-import io.genericark.shell.line.WrittenCommand;
+import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

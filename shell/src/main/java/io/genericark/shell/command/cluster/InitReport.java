@@ -2,7 +2,6 @@ package io.genericark.shell.command.cluster;
 
 import io.genericark.core.state.NodeRole;
 import io.genericark.process.Platform;
-import io.genericark.shell.line.WrittenCommand;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.session.Exit;
@@ -11,6 +10,7 @@ import io.genericark.shell.setup.NodeEntry;
 import io.genericark.shell.setup.NodePlan;
 import io.genericark.shell.setup.NodeService;
 import io.genericark.shell.setup.Place;
+import io.genericark.text.WrittenCommand;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

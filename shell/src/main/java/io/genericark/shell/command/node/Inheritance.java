@@ -5,7 +5,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
-import io.genericark.shell.line.WrittenCommand;
+import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -34,8 +34,8 @@ class JsonTest {
     void everyFormatIsDocumented() throws IOException {
         var root = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
         var page = Files.readString(root.resolve("docs/reference/json.md"));
-        try (var sources = Files.walk(root.resolve("shell/src/main/java"))) {
-            var formats = sources.filter(file -> file.toString().endsWith(".java"))
+        try (var sources = Files.walk(root.resolve("shell"))) {
+            var formats = sources.filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
                     .flatMap(file -> Pattern.compile("\"(ark\\.[a-z-]+/[0-9]+)\"")
                             .matcher(text(file))
                             .results())

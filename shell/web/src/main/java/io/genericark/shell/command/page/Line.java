@@ -1,7 +1,7 @@
 package io.genericark.shell.command.page;
 
 import io.genericark.shell.command.syntax.ShownValues;
-import io.genericark.shell.line.WrittenCommand;
+import io.genericark.text.WrittenCommand;
 import java.util.List;
 import java.util.stream.Stream;
 

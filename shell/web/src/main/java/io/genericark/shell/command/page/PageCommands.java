@@ -1,13 +1,12 @@
-package io.genericark.shell.command;
+package io.genericark.shell.command.page;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
 import io.genericark.core.Tag;
+import io.genericark.shell.command.ArkCommandLine;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
-import io.genericark.shell.command.page.ChangeRunner;
-import io.genericark.shell.command.page.ResourceForms;
 import io.genericark.shell.command.syntax.ShownValues;
 import io.genericark.shell.command.vip.VipOptions;
 import io.genericark.shell.session.Console;

@@ -2,6 +2,8 @@
  * The changes of the page in the browser, as commands of ark.
  *
  * <pre>
+ * ServedPage      what ark ui does
+ * PageCommands    what the page needs of the commands
  * ChangeRunner    plans a change, and carries it out if the plan still holds
  * ChangeLines     pure: the command lines of a change
  * Line            one of them
@@ -9,7 +11,7 @@
  * ResourceForms   pure: the form of a resource, from the description of its kit
  * </pre>
  *
- * Read {@code ChangeRunner} first. Only {@code PageCommands} depends on this package.
+ * Read {@code ChangeRunner} first.
  */
 @org.jspecify.annotations.NullMarked
 package io.genericark.shell.command.page;
