@@ -67,7 +67,6 @@ public final class DefinitionFile {
             "resource set",
             "cluster set");
 
-    private final InMemoryCluster cluster;
     private final InMemoryKits kits;
     private final String name;
     private final StringWriter err = new StringWriter();
@@ -81,7 +80,6 @@ public final class DefinitionFile {
     }
 
     private DefinitionFile(InMemoryCluster cluster, InMemoryKits kits, String name, Grammar grammar) {
-        this.cluster = cluster;
         this.kits = kits;
         this.name = name;
         var console = Console.plain(new PrintWriter(Writer.nullWriter()), new PrintWriter(err, true), Time.SYSTEM);
