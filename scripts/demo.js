@@ -3,6 +3,7 @@
 export const kit = {
   summary: 'a small HTTP service that answers with its node\'s name (sample in JavaScript)',
   version: '1.0',
+  checkAfterRemove: true,
   timeouts: { restore: '15s', remove: '10s', quickCheck: '3s', recover: '15s' },
   parameters: {
     port: { type: 'integer', default: 8080, min: 1, max: 65535, help: 'TCP port' },

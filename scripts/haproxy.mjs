@@ -6,6 +6,7 @@
 export const kit = {
   summary: 'HAProxy with a configuration of its own',
   version: '1.0',
+  checkAfterRemove: true,
   needs: ['exec', 'processes', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s' },
   parameters: {

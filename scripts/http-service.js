@@ -3,6 +3,7 @@
 export const kit = {
   summary: 'any program that serves HTTP: a command, a URL, a signal',
   version: '1.0',
+  checkAfterRemove: true,
   needs: ['exec', 'processes', 'files', 'network'],
   timeouts: { restore: '60s', remove: '30s', quickCheck: '5s', recover: '60s' },
   parameters: {

@@ -7,6 +7,7 @@
 export const kit = {
   summary: 'nginx with a configuration of its own',
   version: '1.1',
+  checkAfterRemove: true,
   needs: ['exec', 'processes', 'files', 'network'],
   timeouts: { restore: '30s', remove: '20s', quickCheck: '5s', recover: '30s' },
   parameters: {

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 kit = {
     'summary': 'Samba, serving files from a disk that moves with it',
     'version': '1.0',
+    'checkAfterRemove': True,
     'needs': ['exec', 'processes', 'files', 'network', 'secrets'],
     'standalonePreflight': True,
     'timeouts': {'restore': '60s', 'remove': '30s', 'quickCheck': '15s', 'recover': '60s'},

@@ -14,6 +14,8 @@ declare namespace ark {
     needs?: Need[];
     /** Whether its checks ask AWS or another machine: a timeout or a refused connection is then unknown. */
     remote?: boolean;
+    /** True if quickCheck notices a stopped service, so that it confirms each remove. False if it may stay healthy, as for a route. */
+    checkAfterRemove?: boolean;
     /** False if its database cannot wait for standbys: the synchronous modes of replication are then refused. */
     synchronous?: boolean;
     /** Whether it only leads clients to a node, as an address or a DNS record does: standbys then check its parents without it. */
@@ -222,9 +224,9 @@ declare namespace ark {
     letGo(argv: (string | number)[]): void;
     warn(text: string): void;
     readonly KitError: new (kind: Kind, message: string) => KitError;
-    exec(argv: (string | number)[], options?: ExecOptions): ExecResult;
+    exec(argv: (string | number)[] | string, options?: ExecOptions): ExecResult;
     /** Starts a program that keeps running, and returns its process id. */
-    spawn(argv: (string | number)[], options?: SpawnOptions): number;
+    spawn(argv: (string | number)[] | string, options?: SpawnOptions): number;
     processes(which: { tag?: string; pidFile?: string; name?: string; user?: string }): Process[];
     kill(pid: number, signal?: 'TERM' | 'KILL' | 'HUP' | 'INT' | 'QUIT' | 'USR1' | 'USR2' | 'CONT' | 'STOP' | 'WINCH'): boolean;
     readFile(path: string): string | null;

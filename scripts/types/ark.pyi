@@ -35,6 +35,7 @@ class Kit(TypedDict, total=False):
     needs: List[Need]
     python: Literal["system"]
     remote: bool
+    checkAfterRemove: bool
     synchronous: bool
     address: bool
     standalonePreflight: bool

@@ -57,7 +57,21 @@ public enum Ability {
      *
      * @since 0.4.0
      */
-    STANDALONE_PREFLIGHT;
+    STANDALONE_PREFLIGHT,
+    /**
+     * {@link RecoveryKit#quickCheck} notices a stopped service on this node, so a {@code remove} has failed if the check stays healthy after
+     * it. Without this, the check must first prove that, before a {@code restore}. No action belongs to this.
+     *
+     * @since 0.4.0
+     */
+    CHECK_AFTER_REMOVE,
+    /**
+     * {@link RecoveryKit#quickCheck} may stay healthy after a {@code remove}, so it is not called for a stopped resource. This is also assumed
+     * of an {@link #ADDRESS}, whose route or record may be left to the next node. No action belongs to this.
+     *
+     * @since 0.4.0
+     */
+    NO_CHECK_AFTER_REMOVE;
 
     /**
      * Adds what a kit declares about itself to the abilities of its interfaces.

@@ -66,7 +66,8 @@ public interface RecoveryKit extends ExtensionPoint {
      * {@link Health.Unanswered} in time. {@link Health.Failed}, {@link Health.Drifted} and several {@link Health.Unanswered} in a
      * row lead to recovery; all but {@link Health.Drifted} can lead to a failover.
      *
-     * <p>Also called immediately after a successful {@code restore}, which is complete only when this confirms it.
+     * <p>Also called immediately after a successful {@code restore}, which is complete only when this confirms it; and with a closed
+     * gate after a {@code remove} and before the first {@code restore} on a node: see {@link Ability#CHECK_AFTER_REMOVE}.
      *
      * @param ctx the resource and the conditions of this call; its gate is not needed
      * @return the result

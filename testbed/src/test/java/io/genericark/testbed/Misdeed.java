@@ -23,7 +23,7 @@ enum Misdeed {
     GRAALPY_FLOODS(Language.GRAALPY, "while True: print('x' * 100000)"),
     GRAALPY_IGNORES_TERM(Language.GRAALPY, "ctx.exec(['sh', '-c', 'trap \"\" TERM; while :; do sleep 1; done'])"),
     GRAALPY_FORKS(Language.GRAALPY, "ctx.exec(['@FORK@']); return True", Verdict.HEALTHY, ""),
-    GRAALPY_EXITS(Language.GRAALPY, "import sys; sys.exit(3)", "called exit with code 3"),
+    GRAALPY_EXITS(Language.GRAALPY, "import sys; sys.exit(3)", Verdict.FAILED, "called exit with code 3"),
     GRAALPY_TAKES_ALL_MEMORY(
             Language.GRAALPY, "all = []\nwhile True: all.append([0] * 40000000)", "a kit used up the memory"),
 
@@ -41,7 +41,7 @@ enum Misdeed {
     SHELL_FLOODS(Language.EXECUTABLE, "exec cat /dev/zero", "wrote too much output"),
     SHELL_IGNORES_TERM(Language.EXECUTABLE, "trap '' TERM; while :; do sleep 1; done"),
     SHELL_FORKS(Language.EXECUTABLE, "exec '@FORK@'", Verdict.HEALTHY, ""),
-    /** The one that is no contained mistake: this is how a program says that its resource has failed. */
+    /** No contained mistake: this is how a program says that its resource has failed. */
     SHELL_EXITS(Language.EXECUTABLE, "exit 3", Verdict.FAILED, "exit code 3");
 
     /** What such a check is worth. */

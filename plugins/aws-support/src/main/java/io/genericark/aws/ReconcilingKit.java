@@ -1,5 +1,6 @@
 package io.genericark.aws;
 
+import io.genericark.api.Ability;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
@@ -17,6 +18,7 @@ import io.genericark.aws.calls.PreflightFindings;
 import io.genericark.aws.calls.WarmUpClients;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,6 +99,11 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     /** How long this action keeps retrying. */
     protected RetryPolicy persistence(KitContext ctx) throws KitException {
         return RetryPolicy.AS_LONG_AS_THERE_IS_TIME;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.NO_CHECK_AFTER_REMOVE);
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
 
     @Override
     public Set<Ability> abilities() {
-        return Ability.of(this, Ability.ADDRESS);
+        return Ability.of(this, Ability.ADDRESS, Ability.CHECK_AFTER_REMOVE);
     }
 
     /** Reads the state once, so that everything is loaded for later actions. Errors are left to these. */

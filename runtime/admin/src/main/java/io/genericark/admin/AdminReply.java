@@ -90,13 +90,24 @@ public sealed interface AdminReply {
      * @param families kits that are made on demand and are not in the list
      * @param unloaded shipped kits that are loaded on demand and are not in the list
      */
-    record KitList(List<Kit> kits, List<RefusedKit> refused, List<KitFamily> families, List<UnloadedKit> unloaded)
+    record KitList(
+            List<Kit> kits,
+            List<RefusedKit> refused,
+            List<KitFamily> families,
+            List<UnloadedKit> unloaded,
+            List<KitWarning> warnings)
             implements AdminReply {
         public KitList {
             kits = List.copyOf(kits);
             refused = List.copyOf(refused);
             families = List.copyOf(families);
             unloaded = List.copyOf(unloaded);
+            warnings = List.copyOf(warnings);
+        }
+
+        /** Without warnings. */
+        public KitList(List<Kit> kits, List<RefusedKit> refused, List<KitFamily> families, List<UnloadedKit> unloaded) {
+            this(kits, refused, families, unloaded, List.of());
         }
 
         /** With all kits loaded. */
@@ -109,6 +120,13 @@ public sealed interface AdminReply {
             return Stream.concat(kits.stream().map(Kit::name), unloaded.stream().map(UnloadedKit::name))
                     .sorted()
                     .toList();
+        }
+    }
+
+    /** A file among the scripts that is no kit, or a kit that may not do what its author meant. The text follows the file's path. */
+    record KitWarning(String source, String text) {
+        public String sentence() {
+            return source + " " + text;
         }
     }
 

@@ -16,6 +16,9 @@ final class EarlierReplies {
         if (reply.has("families") && !reply.has("unloaded")) {
             reply.putArray("unloaded");
         }
+        if (reply.has("families") && !reply.has("warnings")) {
+            reply.putArray("warnings");
+        }
         if (reply.has("configuration")) {
             addText(reply, "file");
         }

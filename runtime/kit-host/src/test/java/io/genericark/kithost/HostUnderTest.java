@@ -130,9 +130,13 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
 
     /** In a cluster whose log says this about the resource. */
     FromHost.Finished run(String kit, KitAction action, String tag, String id, ClusterFacts facts) {
+        return run(kit, action, tag, id, facts, 90_000);
+    }
+
+    FromHost.Finished run(String kit, KitAction action, String tag, String id, ClusterFacts facts, long timeoutMillis) {
         long actionId = ids.incrementAndGet();
         answers.put(actionId, new CompletableFuture<>());
-        client.start(new ActionRequest(actionId, tag, id, kit, action, Map.of(), 1, 7, 90_000, 0, 0, facts));
+        client.start(new ActionRequest(actionId, tag, id, kit, action, Map.of(), 1, 7, timeoutMillis, 0, 0, facts));
         return answer(actionId);
     }
 

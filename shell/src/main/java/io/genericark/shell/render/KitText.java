@@ -33,6 +33,10 @@ public final class KitText {
                 .forEach(r -> text.append(page.paint().apply(Tone.BAD, "!"))
                         .append(" ")
                         .append(page.painted(Tone.PLAIN, r.source() + " cannot be used: " + r.reason(), 2)));
+        kits.warnings()
+                .forEach(w -> text.append(page.paint().apply(Tone.WARNING, "!"))
+                        .append(" ")
+                        .append(page.painted(Tone.PLAIN, w.sentence(), 2)));
         return text.toString();
     }
 

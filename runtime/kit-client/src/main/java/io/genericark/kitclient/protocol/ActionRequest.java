@@ -123,6 +123,24 @@ public record ActionRequest(
         return action.changes() || (action == KitAction.QUICK_CHECK && epoch > 0);
     }
 
+    /** A check of the same resource that may change nothing. */
+    public ActionRequest asCheck(long checkTimeoutMillis) {
+        return new ActionRequest(
+                actionId,
+                tag,
+                id,
+                kit,
+                KitAction.QUICK_CHECK,
+                parameters,
+                0,
+                incarnation,
+                checkTimeoutMillis,
+                0,
+                longestCallMillis,
+                facts,
+                traced);
+    }
+
     public ActionRequest withTrace() {
         return new ActionRequest(
                 actionId,

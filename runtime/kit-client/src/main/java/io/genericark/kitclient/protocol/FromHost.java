@@ -29,8 +29,14 @@ public sealed interface FromHost {
      * @param refused files that look like kits and cannot be used
      * @param families kits that are created on demand
      * @param unloaded further kits, which are loaded on demand
+     * @param warnings about the scripts directory
      */
-    record Ready(List<KitInfo> kits, List<RefusedFile> refused, List<KitFamily> families, List<UnloadedKit> unloaded)
+    record Ready(
+            List<KitInfo> kits,
+            List<RefusedFile> refused,
+            List<KitFamily> families,
+            List<UnloadedKit> unloaded,
+            List<FileWarning> warnings)
             implements FromHost {
         /** No kits, as before the first message of a host. */
         public static final Ready NOTHING = new Ready(List.of(), List.of(), List.of(), List.of());
@@ -40,6 +46,13 @@ public sealed interface FromHost {
             refused = List.copyOf(refused);
             families = List.copyOf(families);
             unloaded = List.copyOf(unloaded);
+            warnings = List.copyOf(warnings);
+        }
+
+        /** Without warnings. */
+        public Ready(
+                List<KitInfo> kits, List<RefusedFile> refused, List<KitFamily> families, List<UnloadedKit> unloaded) {
+            this(kits, refused, families, unloaded, List.of());
         }
 
         /** Whether the kit exists, and is yet to be loaded. */
@@ -66,7 +79,8 @@ public sealed interface FromHost {
      * @param durationMillis how long it ran
      * @param plan the result of PLAN
      * @param traces the result of TRACE
-     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK
+     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK; for RESTORE and REMOVE, what the kit's
+     *     check has left in doubt
      * @param copies the result of DATA_CHECK
      * @param snapshot the result of SNAPSHOT; otherwise empty
      * @param leftovers processes that a successful REMOVE left running and that were then killed

@@ -1,9 +1,11 @@
 package io.genericark.kitclient.protocol;
 
 import io.genericark.process.FileAccess;
+import io.genericark.process.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Explains why a file in a scripts directory counts as a helper, when somebody takes it for a kit. Reads the disk. */
@@ -24,15 +26,32 @@ public final class IgnoredScript {
                 .map(file -> file + " is not a kit, because " + cause(file));
     }
 
-    private static String cause(Path file) {
+    /** Why this entry is no kit, and what would make it one. */
+    public static String cause(Path file) {
+        String name = String.valueOf(file.getFileName());
+        String ifMeant = ". Next, if it is meant to be one: ";
         if (Files.isDirectory(file)) {
-            return "it lacks the executables restore and remove. Next: add them";
+            return "it lacks the executables restore and remove" + ifMeant + "add them, with exactly these names";
         }
-        if (file.toString().endsWith(".py")) {
-            return "it defines no action. Next: add def restore(ctx) and def remove(ctx)";
+        String rename = "rename it to " + name.replaceFirst("\\..*", "") + (Platform.isWindows() ? ".cmd" : "");
+        boolean isProgram = FileAccess.CURRENT.isExecutable(file);
+        if (name.endsWith(".py")) {
+            return "it defines no action" + ifMeant + "add def restore(ctx) and def remove(ctx)"
+                    + (isProgram ? "; or to run it as a program, " + rename : "");
         }
-        return file.toString().matches(".*\\.m?js")
-                ? "it exports no action by name. Next: add export function restore(ctx) and export function remove(ctx)"
-                : "it is not executable. Next: " + FileAccess.CURRENT.howToMakeExecutable(file);
+        if (name.matches(".*\\.m?js")) {
+            return "it exports no action by name" + ifMeant
+                    + "add export function restore(ctx) and export function remove(ctx)"
+                    + (isProgram ? "; or to run it as a program, " + rename : "");
+        }
+        if (name.matches(".*\\.(jar|zip)")) {
+            return "jars are not loaded from the scripts directory" + ifMeant + "ark plugin install " + file;
+        }
+        if (name.matches(".*\\.(cjs|ts|java)")) {
+            return "scripts are JavaScript (.js, .mjs), Python (.py) or executables" + ifMeant + "ark kit new --help";
+        }
+        return name.matches("[^.]+(" + Pattern.quote(FileAccess.CURRENT.scriptEnding()) + ")?")
+                ? "it is not executable" + ifMeant + FileAccess.CURRENT.howToMakeExecutable(file)
+                : "no kit has such a file name" + ifMeant + rename + (isProgram ? "" : ", and make it executable");
     }
 }

@@ -19,7 +19,7 @@ public final class MissingGlobals {
             entry("XMLHttpRequest", "ctx.http(url)"),
             entry(
                     "require",
-                    "import, for files in the scripts directory, and the functions of ctx for everything else"),
+                    "import, for files in the scripts directory, and the functions of ctx, such as ctx.exec, for everything else"),
             entry("process", "ctx.parameters for settings, ctx.exec for programs, and throw to fail"),
             entry("Buffer", TEXT),
             entry("TextEncoder", TEXT),

@@ -53,6 +53,8 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         }
         if (OcfRelease.isLocal(agent)) {
             abilities.add(Ability.STANDBY_CHECK);
+        } else {
+            abilities.add(Ability.NO_CHECK_AFTER_REMOVE);
         }
         return Set.copyOf(abilities);
     }

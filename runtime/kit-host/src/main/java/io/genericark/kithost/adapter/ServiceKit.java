@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import io.genericark.api.Ability;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -146,6 +147,11 @@ final class ServiceKit extends AdapterKit implements Preflight, StandbyCheck {
         if (after.state() != State.RUNNING) {
             throw failed("did not start", "it is " + words(after));
         }
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.CHECK_AFTER_REMOVE);
     }
 
     @Override

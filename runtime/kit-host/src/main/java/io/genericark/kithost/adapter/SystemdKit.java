@@ -1,5 +1,6 @@
 package io.genericark.kithost.adapter;
 
+import io.genericark.api.Ability;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -182,6 +184,11 @@ final class SystemdKit extends AdapterKit implements Preflight, StandbyCheck {
         List<String> units = new ArrayList<>(List.of(unit));
         units.addAll(state.parts());
         return units;
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.CHECK_AFTER_REMOVE);
     }
 
     @Override

@@ -23,10 +23,14 @@ final class Arguments {
         return given(arguments, name) ? text(arguments, name) : otherwise;
     }
 
-    static List<String> texts(JsonNode arguments, String name) {
-        JsonNode value = arguments.path(name);
+    /** The program and its arguments, from a list or from one string. */
+    static List<String> command(JsonNode arguments) {
+        JsonNode value = arguments.path("argv");
+        if (value.isString()) {
+            return CommandWords.of(value.asString());
+        }
         if (!value.isArray()) {
-            throw new IllegalArgumentException(name + " must be a list of strings, not " + shown(value));
+            throw new IllegalArgumentException("the command must be a list of strings, not " + shown(value));
         }
         return value.valueStream().map(JsonNode::asString).toList();
     }

@@ -25,8 +25,10 @@ final class ExecCalls {
     private final KitContext ctx;
     private final ActionProcesses processes;
     private final Needs needs;
+    private final CallHistory history;
 
-    ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs) {
+    ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHistory history) {
+        this.history = history;
         this.ctx = ctx;
         this.processes = processes;
         this.needs = needs;
@@ -34,6 +36,9 @@ final class ExecCalls {
 
     Object exec(JsonNode arguments) throws KitException, InterruptedException {
         ExecRequest request = request(arguments);
+        if (!history.hasTouchedMachine() && isInstalled(request)) {
+            history.touchesMachine();
+        }
         ChildResult result = processes.run(request);
         if (result.ending() == ChildResult.Ending.TIMED_OUT && ctx.timeLeft().isZero()) {
             throw new KitException( // not a result for the script, whose own time is over, too
@@ -56,18 +61,24 @@ final class ExecCalls {
         requireProgram(request);
         Optional<Path> logFile = logFile(Arguments.text(arguments, "log", ""));
         ctx.gate().check();
+        history.touchesMachine();
         return processes.spawn(request, logFile);
+    }
+
+    private boolean isInstalled(ExecRequest request) {
+        Path directory = request.directory().orElse(processes.directory());
+        String path = request.environment()
+                .getOrDefault("PATH", Objects.requireNonNullElse(System.getenv("PATH"), "/bin:/usr/bin"));
+        return Processes.CURRENT.isInstalled(request.argv().getFirst(), directory, path);
     }
 
     /** No exit code would report a missing program. */
     private void requireProgram(ExecRequest request) throws KitException {
-        String program = request.argv().getFirst();
-        Path directory = request.directory().orElse(processes.directory());
-        String path = request.environment()
-                .getOrDefault("PATH", Objects.requireNonNullElse(System.getenv("PATH"), "/bin:/usr/bin"));
-        if (!Processes.CURRENT.isInstalled(program, directory, path)) {
+        if (!isInstalled(request)) {
             throw denied(
-                    "cannot start " + program, "there is no such executable file", "install it, or correct its path");
+                    "cannot start " + request.argv().getFirst(),
+                    "there is no such executable file",
+                    "install it, or correct its path");
         }
     }
 
@@ -87,7 +98,7 @@ final class ExecCalls {
     }
 
     private ExecRequest request(JsonNode arguments) throws KitException, InterruptedException {
-        List<String> argv = Arguments.texts(arguments, "argv");
+        List<String> argv = Arguments.command(arguments);
         String input = Arguments.text(arguments, "input", "");
         if (input.length() > MAX_INPUT) {
             throw new IllegalArgumentException("input is longer than " + MAX_INPUT + " characters; use a file");

@@ -18,6 +18,9 @@ public interface HostContext extends MarkedContext {
     /** Notes that the action asks AWS or another machine. If it then times out, that says nothing about the service. */
     void asksElsewhere();
 
+    /** Notes that a restore, recover or remove has returned a failure instead of throwing it. The kit's check then decides. */
+    void reportFailure(String reason);
+
     /** Masks the secrets that this action has used; more can be added. */
     Masking masking();
 

@@ -31,6 +31,7 @@ public final class HostFunctions {
     private final KitContext ctx;
     private final Needs needs;
     private final Map<String, HostCall> calls = new HashMap<>();
+    private final CallHistory history = new CallHistory();
     private volatile boolean hasAskedElsewhere;
 
     /** The functions for one action of a kit. */
@@ -64,7 +65,7 @@ public final class HostFunctions {
     }
 
     private void forTheMachine(ActionProcesses processes) {
-        ExecCalls programs = new ExecCalls(ctx, processes, needs);
+        ExecCalls programs = new ExecCalls(ctx, processes, needs, history);
         needing(Need.EXEC, "exec", programs::exec);
         needing(Need.EXEC, "spawn", changing("spawn", programs::spawn));
         ProcessCalls seen = new ProcessCalls();
@@ -107,7 +108,10 @@ public final class HostFunctions {
         long began = System.nanoTime();
         String result = "was stopped";
         try {
-            JsonNode answer = masked(JSON.valueToTree(answer(name, JSON.readTree(json))));
+            JsonNode arguments = JSON.readTree(json);
+            history.began(name);
+            JsonNode answer = masked(JSON.valueToTree(answer(name, arguments)));
+            history.answered(name, arguments, answer);
             result = ctx.log().isTraceEnabled() ? "= " + answer : "";
             return JSON.writeValueAsString(JSON.createObjectNode().set("value", answer));
         } catch (KitException | IOException | UncheckedIOException | IllegalArgumentException e) {
@@ -128,6 +132,10 @@ public final class HostFunctions {
                                 millis);
             }
         }
+    }
+
+    public CallHistory history() {
+        return history;
     }
 
     /** Whether the script has called AWS. */
@@ -178,7 +186,7 @@ public final class HostFunctions {
     }
 
     private @Nullable Object addReleaseStep(JsonNode arguments) {
-        List<String> argv = Arguments.texts(arguments, "argv");
+        List<String> argv = Arguments.command(arguments);
         ctx.letGo(new LetGoStep(argv));
         return null;
     }

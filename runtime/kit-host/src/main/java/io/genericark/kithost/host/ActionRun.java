@@ -22,6 +22,7 @@ import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.RemainingProcesses;
 import io.genericark.process.Boottime;
 import io.genericark.process.ProcessMarker;
+import io.genericark.process.Uninterruptibly;
 import io.genericark.release.ReleaseFiles;
 import io.genericark.release.ReleaseSteps;
 import java.io.IOException;
@@ -31,7 +32,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -47,10 +50,13 @@ final class ActionRun implements HostContext {
     private static final int LOGGED_FRAMES = 20;
     private static final String OWN_CLASSES = "io.genericark.kithost.";
 
+    private static final Set<KitAction> CONFIRMED = Set.of(KitAction.RESTORE, KitAction.RECOVER, KitAction.REMOVE);
+
     private final ActionRequest request;
     private final HostSettings settings;
     private final String hostId;
     private final Rights rights;
+    private final Consumer<FromHost> out;
     private final Masking masking = new Masking();
     private final Logger log;
     private final List<LetGoStep> releaseSteps = new CopyOnWriteArrayList<>();
@@ -59,6 +65,8 @@ final class ActionRun implements HostContext {
     private volatile RemainingProcesses leftovers = RemainingProcesses.NONE;
     private final SecretParameters secretParameters;
     private volatile Outcome unendedCheck = Outcome.UNKNOWN;
+    private volatile boolean hasAskedElsewhere;
+    private volatile Optional<String> reportedFailure = Optional.empty();
     private volatile long startedAt;
     private volatile @Nullable Thread thread;
     private volatile @Nullable Parameters parameters;
@@ -68,6 +76,7 @@ final class ActionRun implements HostContext {
         this.settings = settings;
         this.hostId = hostId;
         this.rights = rights;
+        this.out = out;
         replication().ifPresent(replication -> masking.add(replication.secret()));
         this.log = new ActionLog(request, masking, out);
         this.secretParameters = new SecretParameters(request.parameters(), settings.secrets());
@@ -124,14 +133,14 @@ final class ActionRun implements HostContext {
     private KitCall.Answer call(Catalogue catalogue) {
         try {
             return request.traced()
-                    ? call(catalogue.find(request.kit()))
-                    : catalogue.inService().perform(request, this, this::call);
+                    ? call(catalogue, catalogue.find(request.kit()))
+                    : catalogue.inService().perform(request, this, kit -> call(catalogue, kit));
         } catch (Throwable e) {
             return beforeTheKit(whenThrown(e));
         }
     }
 
-    private KitCall.Answer call(RecoveryKit kit) {
+    private KitCall.Answer call(Catalogue catalogue, RecoveryKit kit) {
         try {
             if (kit instanceof LocalCheck checked && checked.isCheckLocal()) {
                 unendedCheck = Outcome.UNANSWERED;
@@ -146,12 +155,63 @@ final class ActionRun implements HostContext {
             return beforeTheKit(whenThrown(e));
         }
         try {
-            KitCall.Answer answer = KitCall.perform(kit, request, this);
-            return isRemoved(answer) ? withoutLeftovers(answer) : answer;
+            return CONFIRMED.contains(request.action()) ? confirmed(catalogue, kit) : unconfirmed(kit);
         } catch (Throwable e) {
             logCallStack(e);
             return whenThrown(e);
         }
+    }
+
+    private KitCall.Answer unconfirmed(RecoveryKit kit) throws KitException, InterruptedException {
+        KitCall.Answer answer = KitCall.perform(kit, request, this);
+        return isRemoved(answer) ? withoutLeftovers(answer) : answer;
+    }
+
+    private KitCall.Answer confirmed(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
+        var confirmation = new Confirmation(
+                kit,
+                request,
+                this,
+                timeout -> check(catalogue, kit, timeout),
+                new CheckRecord(settings.adapters().state().resolve("checks"), request, log),
+                () -> catalogue.mayMoveRoutes(kit));
+        confirmation.beforeAction();
+        reportedFailure = Optional.empty();
+        try {
+            KitCall.Answer answer = unconfirmed(kit);
+            return answer.outcome() == Outcome.OK ? confirmation.afterAction(reportedFailure) : answer;
+        } catch (KitException e) {
+            throw e.kind() == KitException.Kind.NOT_STARTED && confirmation.ranBefore() // so it has to be removed
+                    ? new KitException(KitException.Kind.BROKEN, e.what(), e.why(), e.next(), e)
+                    : e;
+        }
+    }
+
+    /** Runs the kit's check within this action: without an epoch, and with its own thread, timeout and processes. */
+    private KitCall.Answer check(Catalogue catalogue, RecoveryKit kit, Duration timeout) throws InterruptedException {
+        var check = new ActionRun(request.asCheck(timeout.toMillis()), settings, hostId + ".check", rights, out);
+        var answer = new AtomicReference<>(KitCall.Answer.of(Outcome.UNKNOWN, "quickCheck did not end"));
+        check.startedAt = Boottime.nanos();
+        Thread checking = Thread.ofPlatform()
+                .name(Thread.currentThread().getName() + ".check")
+                .daemon()
+                .unstarted(() -> answer.set(MaskedAnswer.of(check.call(catalogue, kit), check.masking)));
+        check.thread = checking;
+        checking.start();
+        try {
+            if (!checking.join(timeout)) {
+                check.stop(Outcome.TIMED_OUT);
+                checking.join();
+            }
+        } catch (InterruptedException e) {
+            check.stop(Outcome.CANCELLED);
+            Uninterruptibly.await(checking::join, Duration.ofDays(1)); // if it is stuck, the host exits much earlier
+            throw e;
+        }
+        KitCall.Answer seen = Objects.requireNonNull(answer.get());
+        return check.hasAskedElsewhere && reportedFailure.isEmpty()
+                ? KitCall.Answer.of(Outcome.UNSUPPORTED, seen.reason())
+                : seen;
     }
 
     /** Of a kit in Java; a script has logged its own. */
@@ -400,6 +460,12 @@ final class ActionRun implements HostContext {
     @Override
     public void asksElsewhere() {
         unendedCheck = Outcome.UNKNOWN;
+        hasAskedElsewhere = true;
+    }
+
+    @Override
+    public void reportFailure(String reason) {
+        reportedFailure = Optional.of(reason);
     }
 
     @Override

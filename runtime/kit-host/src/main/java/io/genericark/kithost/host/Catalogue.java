@@ -23,6 +23,7 @@ import io.genericark.kithost.script.ShippedKits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,6 +167,15 @@ public final class Catalogue {
                 .isPresent();
     }
 
+    /** See {@link RouteKits}. */
+    boolean mayMoveRoutes(RecoveryKit kit) {
+        return scripts.installed(kit.descriptor().name())
+                .map(InstalledKit::entry)
+                .filter(Files::exists)
+                .map(RouteKits::mayBeOne)
+                .orElseGet(() -> RouteKits.mayBeOne(kit));
+    }
+
     String whyNotInstalled(String name) {
         return refusal(bare(name)).orElse("it is no longer in " + directory);
     }
@@ -217,7 +227,7 @@ public final class Catalogue {
             }
         });
         kits = usable;
-        known = new FromHost.Ready(infos, refused, adapters.families(), unloaded);
+        known = new FromHost.Ready(infos, refused, adapters.families(), unloaded, scripts.warnings());
         return known;
     }
 

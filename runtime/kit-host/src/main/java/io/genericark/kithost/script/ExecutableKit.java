@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A kit of executables: a directory with {@code restore}, {@code remove} and optionally {@code quickCheck}, {@code recover}
- * and {@code letgo}, or one file that gets the action as its first argument. They are called with {@code -t TAG -i ID},
+ * and {@code letgo}, or one file that gets the action as its first argument (see {@link Verbs}). They are called with {@code -t TAG -i ID},
  * {@code ARK_*} variables and {@link LifeKeeperCommands}. Exit code 0 means success; otherwise the last lines of standard
  * error are the reason. On Windows each file has an ending, such as {@code .cmd}.
  *
@@ -55,6 +55,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private static final Pattern ONE_FILE = Pattern.compile("[^.]+(" + ENDING + ")?");
     private static final int UNIMPLEMENTED = 3;
 
+    /** The exit code of an init script's {@code status} that cannot tell. */
+    private static final int STATUS_UNKNOWN = 4;
+
     private enum Form {
         DIRECTORY,
         ONE_FILE
@@ -62,12 +65,14 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     private final Form form;
     private final Path location;
+    private final Verbs verbs;
 
     private ExecutableKit(
             KitDescriptor descriptor,
             Set<Ability> abilities,
             Path location,
             Form form,
+            Verbs verbs,
             Children children,
             boolean remote) {
         super(
@@ -77,6 +82,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 children,
                 remote);
         this.form = form;
+        this.verbs = verbs;
         this.location = location;
     }
 
@@ -104,6 +110,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                 ScriptDescription.abilities(config, abilities),
                 directory,
                 Form.DIRECTORY,
+                Verbs.NONE,
                 children,
                 ScriptDescription.remote(config));
     }
@@ -131,11 +138,16 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Path file = given.toAbsolutePath().normalize();
         requireInterpreter(file);
         Config config = config(description(file));
+        Verbs verbs = Verbs.of(file);
         return new ExecutableKit(
                 ScriptDescription.read(name(file), config),
-                abilities(action -> action.script() == KitAction.Script.ANY_FORM),
+                ScriptDescription.abilities(
+                        config,
+                        abilities(action -> action.script() == KitAction.Script.ANY_FORM
+                                && verbs.of(action).isPresent())),
                 file,
                 Form.ONE_FILE,
+                verbs,
                 children,
                 ScriptDescription.remote(config));
     }
@@ -215,7 +227,16 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     @Override
     void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
-        output(action, ctx, processes);
+        ChildResult result = run(action, ctx, processes);
+        if (verbs.isInitScript() && result.ending() == ChildResult.Ending.EXITED && !result.succeeded()) {
+            reportFailure(action, ctx, describe(action, result)); // many fail to stop what is already stopped
+        } else {
+            output(action, result);
+        }
+    }
+
+    Verbs verbs() {
+        return verbs;
     }
 
     @Override
@@ -225,7 +246,10 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     /** What a successful run has printed. */
     private String output(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
-        ChildResult result = run(action, ctx, processes);
+        return output(action, run(action, ctx, processes));
+    }
+
+    private String output(KitAction action, ChildResult result) throws KitException {
         if (!result.succeeded()) {
             KitException.Kind kind = result.ending() == ChildResult.Ending.EXITED
                     ? KitException.Kind.BROKEN
@@ -298,11 +322,17 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         if (result.ending() == ChildResult.Ending.TIMED_OUT && isCheckLocal()) {
             return Health.unanswered(describe(action, result));
         }
-        if (result.ending() != ChildResult.Ending.EXITED
-                || (form == Form.ONE_FILE && result.exitCode() == UNIMPLEMENTED)) {
+        if (result.ending() != ChildResult.Ending.EXITED || cannotTell(action, result.exitCode())) {
             return Health.unknown(describe(action, result));
         }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));
+    }
+
+    /** To a file that has a check, 3 means what it means to init scripts and {@code systemctl}: the service is stopped. */
+    private boolean cannotTell(KitAction action, int exitCode) {
+        return verbs.isInitScript()
+                ? exitCode == STATUS_UNKNOWN
+                : form == Form.ONE_FILE && exitCode == UNIMPLEMENTED && !verbs.has(action.word());
     }
 
     /** A kit without {@code kit.conf} may be LifeKeeper's, whose output means nothing. */
@@ -350,9 +380,11 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private List<String> argv(KitAction action, KitContext ctx) {
         List<String> argv = new ArrayList<>(List.of(program(action).toString()));
         if (form == Form.ONE_FILE) {
-            argv.add(action.word());
+            argv.add(verbs.of(action).orElseThrow());
         }
-        argv.addAll(List.of("-t", ctx.tag(), "-i", ctx.id()));
+        if (!verbs.isInitScript()) {
+            argv.addAll(List.of("-t", ctx.tag(), "-i", ctx.id()));
+        }
         return argv;
     }
 

@@ -22,6 +22,7 @@ import io.genericark.kithost.calls.HostFunctions;
 import io.genericark.kithost.calls.Needs;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.Children;
+import io.genericark.kithost.script.ReturnedValues.Report;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A kit that is a file with the functions {@code restore}, {@code remove} and optionally {@code quickCheck} and
  * {@code recover}, which get {@code ctx}. Throwing means failure; the thrown object may have a {@code kind}.
- * {@code quickCheck} returns true, false, or {@code {health: ..., reason, warning}}. A check that throws is unknown, unless the
+ * {@link ReturnedValues} says what a returned value means. A check that throws is unknown, unless the
  * error shows that the service refused a connection or did not answer.
  *
  * <p>Thread-safe; blocks as its script does.
@@ -115,7 +116,39 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
 
     @Override
     void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
-        call(action, ctx, processes);
+        HostFunctions host = new HostFunctions(ctx, processes, needs);
+        JsonNode answer;
+        try {
+            answer = answer(action, ctx, processes, host);
+        } catch (KitException e) {
+            throw hasStartedNothing(action, ctx, host) && e.kind() == KitException.Kind.BROKEN
+                    ? new KitException(KitException.Kind.NOT_STARTED, e.what(), e.why(), e.next(), e.getCause())
+                    : e;
+        }
+        if (answer.has("rejected")) {
+            reportFailure(action, ctx, rejection(action, answer));
+            return;
+        }
+        switch (ReturnedValues.report(answer.path("value"), host.history())) {
+            case Report.Success() -> {}
+            case Report.Failure(String what) -> reportFailure(action, ctx, action.word() + " returned " + what);
+            case Report.Accident(String what) ->
+                ctx.warn(action.word() + " returned " + what + ", which is no exit code and is ignored. Next: make "
+                        + action.word() + " of kit " + descriptor().name() + " return nothing");
+        }
+    }
+
+    /** A sandboxed script can act only through {@code ctx}. In a cluster, this saves a remove that may have the same mistake. */
+    private boolean hasStartedNothing(KitAction action, KitContext ctx, HostFunctions host) {
+        return action == KitAction.RESTORE
+                && ctx.ownership().owner().isPresent()
+                && !(file instanceof SystemPythonFile)
+                && !host.history().hasTouchedMachine();
+    }
+
+    private static String rejection(KitAction action, JsonNode answer) {
+        return action.word() + " did not await a promise that failed ("
+                + answer.path("rejected").path("message").asString("") + ")";
     }
 
     @Override
@@ -140,7 +173,7 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
     Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
         HostFunctions host = new HostFunctions(ctx, processes, needs);
         try {
-            return health(call(action, ctx, processes, host));
+            return ReturnedValues.health(call(action, ctx, processes, host), host.history());
         } catch (KitException e) {
             return ScriptError.health(e)
                     .filter(_ -> isCheckLocal() && !host.hasAskedElsewhere())
@@ -201,34 +234,29 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
 
     private JsonNode call(KitAction action, KitContext ctx, ActionProcesses processes, HostFunctions host)
             throws KitException {
+        JsonNode answer = answer(action, ctx, processes, host);
+        if (answer.has("rejected")) {
+            String health = answer.path("rejected").path("health").asString("");
+            throw new KitException(
+                    KitException.Kind.BROKEN,
+                    rejection(action, answer),
+                    "",
+                    "add await",
+                    new ScriptError(health, List.of()));
+        }
+        return answer.path("value");
+    }
+
+    private JsonNode answer(KitAction action, KitContext ctx, ActionProcesses processes, HostFunctions host)
+            throws KitException {
         try {
             String answer = file.call(
                     action.word(), new ScriptFile.Action(facts(ctx), host, ctx.log(), processes, ctx.timeLeft()));
-            return JSON.readTree(answer).path("value");
+            return JSON.readTree(answer);
         } catch (KitException e) {
             ScriptError.callStack(e).forEach(frame -> ctx.log().debug("{}", frame));
             throw e;
         }
-    }
-
-    private static Health health(JsonNode answer) {
-        if (answer.isBoolean()) {
-            return answer.asBoolean() ? Health.healthy() : Health.failed("quickCheck returned false");
-        }
-        String reason = answer.path("reason").asString("");
-        String warning = answer.path("warning").asString("");
-        return switch (answer.path("health").asString("").toLowerCase(Locale.ROOT)) {
-            case "healthy" -> warning.isEmpty() ? Health.healthy() : Health.healthy(warning);
-            case "drifted" -> Health.drifted(reason.isEmpty() ? "quickCheck returned drifted, no reason" : reason);
-            case "failed" -> Health.failed(reason.isEmpty() ? "quickCheck returned failed, no reason" : reason);
-            case "unanswered" ->
-                Health.unanswered(reason.isEmpty() ? "quickCheck returned unanswered, no reason" : reason);
-            case "unknown" -> Health.unknown(reason.isEmpty() ? "quickCheck returned unknown, no reason" : reason);
-            default ->
-                Health.unknown("quickCheck returned " + (answer.isMissingNode() ? "nothing" : answer)
-                        + "; it must return true, false or {health: 'healthy' | 'drifted' | 'failed' |"
-                        + " 'unanswered' | 'unknown', reason}");
-        };
     }
 
     private String facts(KitContext ctx) {

@@ -5,7 +5,9 @@ import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.text.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.graalvm.polyglot.Context;
@@ -15,7 +17,8 @@ import org.graalvm.polyglot.Value;
 import org.graalvm.polyglot.proxy.ProxyExecutable;
 
 /**
- * A JavaScript file as guest code: a module with exports, or a script with top-level functions and a {@code kit} object.
+ * A JavaScript file as guest code: a module with exports, or a script with top-level functions and a {@code kit} object. Either may export all of them as one object instead.
+ *
  * A {@code .mjs} file is a module; a {@code .js} file is one if it has import or export statements. Each call loads the file
  * into a new context, so that calls share no state.
  */
@@ -34,6 +37,23 @@ final class JavaScriptFile implements ScriptFile {
                     .map(name -> name + ": typeof " + name + " === 'undefined' ? undefined : " + name)
                     .collect(
                             Collectors.joining(", ", "({ kit: typeof kit === 'undefined' ? undefined : kit, ", " })")));
+
+    /** What a script of Node.js assigns its exports to. */
+    private static final Source COMMON_JS =
+            internal("commonjs", "globalThis.module = { exports: (globalThis.exports = {}) }; module");
+
+    /** Returns the object that has the actions: the file's own members, or else its one exported object. */
+    private static final Source ACTIONS = internal("actions", """
+            (own, exported) => {
+              const isKit = (m) => typeof m?.restore === 'function' && typeof m.remove === 'function';
+              const whole = exported ?? own.default;
+              if (isKit(own) || !isKit(whole)) return own;
+              if (!('kit' in whole) && own.kit !== undefined) whole.kit = own.kit;
+              return whole;
+            }""");
+
+    private static final Pattern PACKAGE_IMPORT =
+            Pattern.compile("(?m)^\\s*import\\b(?:[^'\"(]*\\bfrom)?\\s*['\"](node:[^'\"]*|[\\w@][^'\".]*)['\"]");
 
     private static final Source DESCRIBE = internal(
             "describe",
@@ -95,16 +115,38 @@ final class JavaScriptFile implements ScriptFile {
             String text = TextFile.read(path);
             Source script = source(text, "application/javascript");
             if (path.toString().endsWith(".mjs") || (LIKE_MODULE.matcher(text).find() && !isScript(context, script))) {
-                return context.eval(source(text, "application/javascript+module"));
+                return context.eval(ACTIONS).execute(module(context, text));
             }
+            Value module = context.eval(COMMON_JS);
             context.eval(script);
-            return context.eval(SCRIPT_MEMBERS);
+            return context.eval(ACTIONS).execute(context.eval(SCRIPT_MEMBERS), module.getMember("exports"));
         } catch (IOException e) {
             throw new KitException(
                     KitException.Kind.DENIED,
                     path + " cannot be read",
                     String.valueOf(e.getMessage()),
                     "check the file",
+                    e);
+        }
+    }
+
+    private Value module(Context context, String text) throws IOException, KitException {
+        try {
+            return context.eval(source(text, "application/javascript+module"));
+        } catch (PolyglotException e) {
+            Matcher imported = PACKAGE_IMPORT.matcher(text);
+            if (e.isCancelled()
+                    || !imported.find()
+                    || Files.exists(path.resolveSibling(imported.group(1).replace("node:", "")))) {
+                throw e;
+            }
+            throw new KitException(
+                    KitException.Kind.BROKEN,
+                    "kits have no modules of Node.js or npm, such as " + imported.group(1),
+                    "at " + path.getFileName() + ":"
+                            + text.substring(0, imported.end()).lines().count(),
+                    "use ctx.exec(['program', 'argument']), ctx.readFile, ctx.http and the other functions of ctx;"
+                            + " import only files, as in './helper.js'",
                     e);
         }
     }

@@ -39,7 +39,7 @@ final class PolyglotEngine {
 
         private Map<String, String> options() {
             return switch (this) {
-                case JAVASCRIPT -> Map.of("js.esm-eval-returns-exports", "true");
+                case JAVASCRIPT -> Map.of("js.esm-eval-returns-exports", "true", "js.unhandled-rejections", "handler");
                 case PYTHON -> Map.of("python.PosixModuleBackend", "java", "python.DontWriteBytecodeFlag", "true");
             };
         }

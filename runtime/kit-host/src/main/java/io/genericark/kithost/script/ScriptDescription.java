@@ -27,6 +27,7 @@ import java.util.Set;
  * version  = "1.0"
  * needs    = [exec, network]
  * remote   = false
+ * checkAfterRemove = true
  * python   = system
  * synchronous = true
  * address  = false
@@ -52,12 +53,16 @@ final class ScriptDescription {
             "remote",
             "synchronous",
             "python",
+            "checkAfterRemove",
             "address",
             "standalonePreflight");
     private static final Set<String> TIMEOUTS = Set.of("restore", "remove", "quickCheck", "recover", "release");
     private static final Set<String> PARAMETER = Set.of("type", "default", "min", "max", "values", "required", "help");
 
     private static final List<Declaration> DECLARATIONS = List.of(
+            new Declaration("checkAfterRemove", true, Ability.CHECK_AFTER_REMOVE),
+            new Declaration("checkAfterRemove", false, Ability.NO_CHECK_AFTER_REMOVE),
+            new Declaration("remote", true, Ability.NO_CHECK_AFTER_REMOVE),
             new Declaration("synchronous", false, Ability.ASYNCHRONOUS_ONLY),
             new Declaration("address", true, Ability.ADDRESS),
             new Declaration("standalonePreflight", true, Ability.STANDALONE_PREFLIGHT));

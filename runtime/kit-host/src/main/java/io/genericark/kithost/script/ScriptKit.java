@@ -14,6 +14,7 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.Children;
@@ -72,6 +73,18 @@ abstract class ScriptKit
 
     /** Refuses a resource for which none of the kit's programs could be started, so that nothing has to be removed or released. */
     void requireStartable(KitAction action, KitContext ctx) throws KitException {}
+
+    /**
+     * Fails an action that has not thrown its failure. The kit's check may overrule that, because such a kit often means no failure: its
+     * {@code kill} has found the service gone.
+     */
+    final void reportFailure(KitAction action, KitContext ctx, String reason) throws KitException {
+        boolean isChecked = action == KitAction.RESTORE || action == KitAction.RECOVER || action == KitAction.REMOVE;
+        if (!isChecked || !abilities.contains(Ability.QUICK_CHECK) || !(ctx instanceof HostContext host)) {
+            throw new KitException(KitException.Kind.BROKEN, reason, "", "");
+        }
+        host.reportFailure(reason);
+    }
 
     /** Registers the release step, before anything is put in service. */
     void announce(KitContext ctx) {}

@@ -1,5 +1,6 @@
 package io.genericark.kithost.script;
 
+import io.genericark.kitclient.protocol.FileWarning;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kithost.child.Children;
@@ -24,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The kits of a scripts directory. A kit is a directory with one of the executables, an executable file, or a JavaScript or
- * Python file with one of the functions. Other files and directories are helpers and are ignored, as are names that start with
- * a dot.
+ * Python file with one of the functions. Other files and directories are helpers. Names that start with a dot are ignored.
  *
  * <p>Changed files are loaded again from a copy of the directory, while running actions continue with the previous copy. A file
  * that can no longer be loaded is refused, and its last good version stays in use. Loading that timed out is retried after
@@ -121,6 +121,11 @@ public final class ScriptKits {
             each.kit().ifPresent(found);
             each.refusal().ifPresent(why -> refused.accept(new RefusedFile(each.source(), why)));
         });
+    }
+
+    /** What the last load has found that may not do what its author meant. */
+    public List<FileWarning> warnings() {
+        return ScriptWarnings.of(published);
     }
 
     /** The next load reads the directory, even if it has not changed. */

@@ -55,8 +55,28 @@
     named((operation) => (args = {}, options = {}) =>
       call('library', { library: 'aws', service, operation, arguments: args, options })));
 
+  // exec(['program', 'argument']), exec('program argument'), or as in Node.js exec('program', ['argument']); options come last.
+  const run = (name) => (command, ...more) => {
+    const words = Array.isArray(more[0]) ? [command, ...more.shift()] : command;
+    const [options = {}, callback] = more;
+    if (typeof options !== 'object' || callback !== undefined) {
+      throw new KitError('BROKEN', `ctx.${name} takes a list and options, and returns its result: ctx.${name}(['program', 'argument'])`);
+    }
+    return call(name, { ...options, argv: Array.isArray(words) ? words.map(String) : words });
+  };
+
+  // Python's spelling of a name is a mistake. Other names stay undefined, so that a kit can test for them.
+  const spelling = new Proxy({}, {
+    get(plain, name, self) {
+      const camel = typeof name === 'string' ? name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase()) : name;
+      if (camel !== name && Object.hasOwn(self, camel)) throw new KitError('BROKEN', `ctx has no ${name}; write ctx.${camel}`);
+      return plain[name];
+    },
+  });
+
   const { tag, id, node, epoch, longestCall, parameters, peers, dryRun, ...cluster } = JSON.parse(facts);
   const ctx = Object.freeze({
+    __proto__: spelling,
     tag,
     id,
     node,
@@ -76,8 +96,8 @@
     gate: () => call('gate'),
     letGo: (argv) => call('letGo', { argv }),
     warn: (message) => call('warn', { message: String(message) }),
-    exec: (argv, options = {}) => call('exec', { ...options, argv: argv.map(String) }),
-    spawn: (argv, options = {}) => call('spawn', { ...options, argv: argv.map(String) }),
+    exec: run('exec'),
+    spawn: run('spawn'),
     processes: (which) => call('processes', which),
     kill: (pid, signal = 'TERM') => call('kill', { pid, signal }),
     tcpConnect: (address, port, timeout = 1000) => call('tcpConnect', { address, port, timeout }),
@@ -101,6 +121,8 @@
 
   // The result of a function: undefined until it is known, then a value or what a promise has thrown.
   let settled;
+  let rejected;
+  Graal.setUnhandledPromiseRejectionHandler((reason) => (rejected ??= { message: shown(reason), health: reason?.health }));
   return {
     begin(name) {
       const value = kit[name](ctx);
@@ -116,7 +138,8 @@
     finish() {
       if (!settled) throw new KitError('BROKEN', 'the returned promise never settles; use ctx functions, which wait');
       if ('thrown' in settled) throw settled.thrown;
-      return JSON.stringify({ value: settled.value });
+      const value = settled.value instanceof Error ? { ok: false, error: shown(settled.value) } : settled.value;
+      return JSON.stringify({ value, rejected });
     },
   };
 };

@@ -8,8 +8,11 @@ import sys
 import types
 
 MARGIN = 100  # milliseconds before the action times out, so that the kit's own message is reported
+VARIABLE_ARGUMENTS = 0x04  # the flag of a code object for *args
+LIKE_PROGRAMS = ("restore", "remove", "recover", "quickCheck", "deepCheck")  # sys.exit(0) is their success
 KINDS = ("TRANSIENT", "INDETERMINATE", "DENIED", "BROKEN", "NOT_STARTED")
-FAILURES = {"builtins.ConnectionRefusedError", "builtins.ProcessLookupError", "urllib.error.HTTPError"}
+FAILURES = {"builtins.ConnectionRefusedError", "builtins.ProcessLookupError", "urllib.error.HTTPError",
+            "requests.exceptions.HTTPError", "subprocess.CalledProcessError"}
 SILENCES = {"builtins.TimeoutError", "builtins.ConnectionResetError", "socket.timeout", "subprocess.TimeoutExpired"}
 
 
@@ -32,11 +35,15 @@ class Fields(dict):
         try:
             return self[name]
         except KeyError:
-            raise AttributeError(name) from None
+            raise AttributeError("the result has no {}; it has {}".format(name, ", ".join(self))) from None
 
 
 def snake(name):
     return "".join("_" + letter.lower() if letter.isupper() else letter for letter in name)
+
+
+def command(argv):
+    return argv if isinstance(argv, str) else [str(word) for word in argv]
 
 
 class State:
@@ -129,6 +136,10 @@ class Context:
     def __setattr__(self, name, value):
         raise AttributeError("ctx cannot be changed")
 
+    def __getattr__(self, name):
+        known = snake(name) in self.__dict__ or hasattr(Context, snake(name))
+        raise AttributeError("ctx has no " + name + ("; write ctx." + snake(name) if known else ""))
+
     def param(self, name):
         return self.parameters.get(name)
 
@@ -139,7 +150,7 @@ class Context:
         self._call("gate")
 
     def let_go(self, argv):
-        self._call("letGo", argv=[str(word) for word in argv])
+        self._call("letGo", argv=command(argv))
 
     def warn(self, text):
         self._call("warn", message=str(text))
@@ -148,7 +159,7 @@ class Context:
         return Fields(
             self._call(
                 "exec",
-                argv=[str(word) for word in argv],
+                argv=command(argv),
                 timeout=timeout,
                 user=user,
                 cwd=None if cwd is None else str(cwd),
@@ -162,7 +173,7 @@ class Context:
     def spawn(self, argv, log=None, user=None, cwd=None, env=None, secret_env=None, shared=False):
         return self._call(
             "spawn",
-            argv=[str(word) for word in argv],
+            argv=command(argv),
             log=None if log is None else str(log),
             user=user,
             cwd=None if cwd is None else str(cwd),
@@ -253,11 +264,17 @@ class Kit:
 
         def value():
             self._load()
-            answer = self._function(name)(Context(host, facts))
+            function = self._function(name)
+            try:
+                answer = function(*[] if takes_nothing(function) else [Context(host, facts)])
+            except SystemExit as ended:
+                if ended.code or name not in LIKE_PROGRAMS:
+                    raise
+                return True
             if hasattr(answer, "__await__"):
                 answer.close()
                 raise KitError("BROKEN", name + " is async; use def, because ctx functions wait")
-            return answer
+            return result(answer)
 
         return self._text(value)
 
@@ -323,6 +340,27 @@ class Kit:
         return file is not None and str(file).startswith(self._root + os.sep)
 
 
+def takes_nothing(function):
+    code = getattr(function, "__code__", None)
+    return code is not None and code.co_argcount == 0 and not code.co_flags & VARIABLE_ARGUMENTS
+
+
+def result(answer):
+    """The results of programs get the form of ctx.exec in JavaScript, and a returned error is a failure."""
+    if isinstance(answer, (list, tuple)):
+        return [program(each) for each in answer]
+    return {"ok": False, "error": message(answer)} if isinstance(answer, Exception) else program(answer)
+
+
+def program(answer):
+    if isinstance(answer, Fields) and "exit_code" in answer:
+        return {"ok": answer.ok, "exitCode": answer.exit_code, "timedOut": answer.timed_out, "stderr": answer.stderr}
+    if type(answer).__module__ == "subprocess" and getattr(answer, "returncode", None) is not None:
+        errors = answer.stderr.decode(errors="replace") if isinstance(answer.stderr, bytes) else answer.stderr
+        return {"ok": answer.returncode == 0, "exitCode": answer.returncode, "stderr": errors[-2000:] if isinstance(errors, str) else ""}
+    return answer
+
+
 def line(file, number):
     return "at {}:{}".format(os.path.basename(file), number)
 
@@ -345,6 +383,8 @@ def kind(thrown):
 
 def health(thrown):
     """What an error says about the service. Libraries wrap the error of the operating system, often several times."""
+    if isinstance(thrown, SystemExit):
+        return "failed"
     for _ in range(10):
         if not isinstance(thrown, Exception):
             break

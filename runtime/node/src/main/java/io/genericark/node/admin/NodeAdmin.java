@@ -362,7 +362,14 @@ final class NodeAdmin implements AdminService {
                         .toList(),
                 ready.unloaded().stream()
                         .map(k -> new AdminReply.UnloadedKit(k.name(), k.version(), k.summary(), k.source()))
-                        .toList());
+                        .toList(),
+                warnings());
+    }
+
+    private List<AdminReply.KitWarning> warnings() {
+        return kitHosts.kits().warnings().stream()
+                .map(w -> new AdminReply.KitWarning(w.file(), w.text()))
+                .toList();
     }
 
     /** A list with one kit: the full list lacks kits that are made on demand, and those whose files have just been copied. */
@@ -374,7 +381,14 @@ final class NodeAdmin implements AdminService {
                     described.kit().isPresent()
                             ? List.of()
                             : List.of(new AdminReply.RefusedKit(name, described.reason())),
-                    List.of());
+                    List.of(),
+                    List.of(),
+                    warnings().stream()
+                            .filter(w -> described
+                                    .kit()
+                                    .filter(k -> k.source().equals(w.source()))
+                                    .isPresent())
+                            .toList());
         } catch (TimeoutException e) {
             return failed(
                     Failure.UNAVAILABLE,

@@ -10,6 +10,7 @@ import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.node.common.TimingInForce;
+import io.genericark.process.Boottime;
 import io.genericark.process.Platform;
 import io.genericark.timing.DelayMeter;
 import java.io.IOException;
@@ -33,6 +34,10 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         node.replicatedState().onState(state -> follow(node.settings(), executor, last.getAndSet(state), state));
         node.problems().ask(notices::problems);
         node.problems().ask(executor::problems);
+        node.problems()
+                .ask(() -> executor.kitHosts()
+                        .doubts()
+                        .problems(node.state(), node.self(), executor.kitHosts().kits(), Boottime.nanos()));
         return new ExecutionWiring(executor, reporter);
     }
 

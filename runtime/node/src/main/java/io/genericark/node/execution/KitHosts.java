@@ -1,5 +1,6 @@
 package io.genericark.node.execution;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
@@ -70,6 +71,13 @@ public final class KitHosts implements FencingAttempts.Host {
     private long longestCallMillis;
     private long generation;
     private final RestartPauses pauses = new RestartPauses();
+    private final CheckDoubts doubts = new CheckDoubts(order -> inspect(
+            order.tag().value(),
+            order.id(),
+            order.kit(),
+            KitAction.QUICK_CHECK,
+            order.parameters(),
+            ActionTimeouts.DEFAULT.quickCheck().toMillis()));
 
     /**
      * Starts nothing yet.
@@ -97,6 +105,10 @@ public final class KitHosts implements FencingAttempts.Host {
     /** From now on, this says what kits are told about the resource with a tag. It is asked when an action is sent, so in their order. */
     void tell(Function<String, ClusterFacts> source) {
         facts = source;
+    }
+
+    CheckDoubts doubts() {
+        return doubts;
     }
 
     public FromHost.Ready kits() {
@@ -552,9 +564,10 @@ public final class KitHosts implements FencingAttempts.Host {
 
         @Override
         public void onFinished(FromHost.Finished finished) {
-            if (pending.finished(finished)) {
+            pending.finished(finished).ifPresent(order -> {
+                doubts.finished(order, finished, Boottime.nanos());
                 events.accept(new NodeEvent.ActionFinished(finished.actionId(), KitActions.result(finished)));
-            }
+            });
             freePlace(finished.actionId());
             answered();
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ final class PendingRequests {
     private final AtomicLong numbers = new AtomicLong(-1);
 
     private final List<Waiting> waiting = new ArrayList<>();
-    private final Map<Long, Action> running = new ConcurrentHashMap<>();
+    private final Map<Long, ActionOrder> running = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<FromHost.Finished>> inspections = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<FromHost.Described>> descriptions = new ConcurrentHashMap<>();
 
@@ -59,7 +60,7 @@ final class PendingRequests {
 
     void handedOver(ActionOrder order) {
         withdraw(order.actionId());
-        running.put(order.actionId(), order.action());
+        running.put(order.actionId(), order);
     }
 
     /** Withdraws an order that was not sent yet; false if it was. */
@@ -83,13 +84,13 @@ final class PendingRequests {
 
     // ---- what is answered -----------------------------------------------------------------------------------------
 
-    /** Takes the result of an action or an inspection; true if it was an action that the core still waits for. */
-    boolean finished(FromHost.Finished finished) {
+    /** Takes the result of an action or an inspection; returns the order if the core still waits for it. */
+    Optional<ActionOrder> finished(FromHost.Finished finished) {
         var inspection = inspections.remove(finished.actionId());
         if (inspection != null) {
             inspection.complete(finished);
         }
-        return running.remove(finished.actionId()) != null;
+        return Optional.ofNullable(running.remove(finished.actionId()));
     }
 
     void described(FromHost.Described described) {
@@ -122,6 +123,7 @@ final class PendingRequests {
 
     /** Whether something other than checks is running, which may take longer. */
     boolean isAtMoreThanChecks() {
-        return !inspections.isEmpty() || running.values().stream().anyMatch(action -> action != Action.QUICK_CHECK);
+        return !inspections.isEmpty()
+                || running.values().stream().anyMatch(order -> order.action() != Action.QUICK_CHECK);
     }
 }

@@ -10,10 +10,12 @@ import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.replication.ReplicationPolicy;
+import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.process.Platform;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
+import java.io.File;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +48,13 @@ public final class KitCheck {
                 .filter(r -> r.source().contains(name))
                 .map(r -> "; " + r.source() + " cannot be used: " + r.reason())
                 .collect(Collectors.joining());
+        var ignored = list.warnings().stream()
+                .filter(w -> new RefusedFile(w.source(), w.text()).kit().equals(name)
+                        || w.source().contains(File.separator + name + "."))
+                .findFirst();
+        if (refused.isEmpty() && ignored.isPresent()) {
+            return "this node has no kit " + name + ": " + ignored.get().sentence();
+        }
         var known = String.join(" ", list.names());
         var kits = known.isEmpty() ? "none yet; a node that has just started is still loading them" : known;
         return "this node has no kit " + name + refused + ". Its kits: " + kits

@@ -152,7 +152,8 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
     }
 
     private int create(Tag tag, String kit) {
-        var found = KitCheck.find(ark().node().kitsToUse(kit), kit);
+        var kits = ark().node().kitsToUse(kit);
+        var found = KitCheck.find(kits, kit);
         var given = NodeParameters.split(parameters);
         KitCheck.complete(found, given);
         var colocation = PolicyTable.COLOCATION.change(Colocation.ANY, PolicyTable.COLOCATION.takeFrom(policy));
@@ -181,6 +182,9 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
             new CommandSubmitter(ark()).quietly(new SetColocation(tag, colocation));
         }
         warnWhereMissing(resource, found);
+        kits.warnings().stream()
+                .filter(warning -> warning.source().equals(found.source()))
+                .forEach(warning -> ark().tell(Message.of("warning: {}", warning.sentence())));
         tellLongRelease(resource);
         PasswordHints.of(tag, parameters).forEach(ark()::tell);
         return exit;

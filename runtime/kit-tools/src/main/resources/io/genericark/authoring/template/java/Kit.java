@@ -1,5 +1,6 @@
 package com.example.kit;
 
+import io.genericark.api.Ability;
 import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.pf4j.Extension;
 
 /** An example: the resource is in service while a file exists. Replace the file with your service. */
@@ -31,6 +33,12 @@ public final class @CLASS@ implements RecoveryKit {
     @Override
     public KitDescriptor descriptor() {
         return DESCRIPTOR;
+    }
+
+    /** A remove has failed if quickCheck stays healthy. */
+    @Override
+    public Set<Ability> abilities() {
+        return Ability.of(this, Ability.CHECK_AFTER_REMOVE);
     }
 
     @Override

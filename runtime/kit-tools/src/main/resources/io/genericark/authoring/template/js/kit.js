@@ -4,6 +4,7 @@ export const kit = {
   summary: 'keeps one program running',
   version: '0.1.0',
   needs: ['exec', 'processes'], // everything else is refused
+  checkAfterRemove: true, // a remove has failed if quickCheck stays healthy
   timeouts: { restore: '30s', remove: '15s', quickCheck: '5s', recover: '30s' },
   parameters: {
     program: { type: 'text', default: '@PROGRAM@', help: 'absolute path of the program' },

@@ -5,6 +5,7 @@ kit = {
     "version": "0.1.0",
     "needs": ["exec", "processes"],  # everything else is refused
     # "python": "system",  # for open(), socket, subprocess and installed packages
+    "checkAfterRemove": True,  # a remove has failed if quick_check stays healthy
     "timeouts": {"restore": "30s", "remove": "15s", "quickCheck": "5s", "recover": "30s"},
     "parameters": {
         "program": {"type": "text", "default": "/bin/sleep", "help": "absolute path of the program"},

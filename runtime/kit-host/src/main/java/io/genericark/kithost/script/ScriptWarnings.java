@@ -1,0 +1,80 @@
+package io.genericark.kithost.script;
+
+import io.genericark.api.Ability;
+import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.protocol.FileWarning;
+import io.genericark.kitclient.protocol.IgnoredScript;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the entries of a scripts directory that load, but may not do what their author meant. Reads files. */
+final class ScriptWarnings {
+
+    private static final Pattern OTHER_CHECK =
+            Pattern.compile("(?i)(?:\\b(?:def|function|const|let|var)\\s+|exports\\.|^|[{,]\\s*)"
+                    + "(status|monitor|check|quick[_-]?check(?:\\.\\w+)?|health(?:[_-]?check)?|check_?health|is_?(?:running|healthy|alive))"
+                    + "\\s*([=(:]|$)");
+
+    private ScriptWarnings() {}
+
+    static List<FileWarning> of(Collection<LoadedScript> entries) {
+        return entries.stream()
+                .flatMap(entry -> warning(entry, entries).map(text -> new FileWarning(entry.source(), text)).stream())
+                .toList();
+    }
+
+    private static Optional<String> warning(LoadedScript entry, Collection<LoadedScript> all) {
+        Path source =
+                Path.of(entry.refusal().isEmpty() ? entry.source() : ""); // not every refused name is a valid path
+        if (!entry.isHelper()) {
+            return entry.kit().filter(_ -> entry.refusal().isEmpty()).flatMap(found -> ofKit(found.kit(), source));
+        }
+        boolean isDescription = all.stream()
+                .filter(other -> other.kit().isPresent())
+                .anyMatch(other ->
+                        ExecutableKit.description(Path.of(other.source())).equals(source));
+        return isDescription ? Optional.empty() : Optional.of("is not a kit, because " + IgnoredScript.cause(source));
+    }
+
+    private static Optional<String> ofKit(RecoveryKit kit, Path source) {
+        if (kit instanceof ExecutableKit executable && executable.verbs().areUnknown()) {
+            return Optional.of("may not understand its first argument, which is restore, remove, quickCheck or recover."
+                    + " Next: handle these, or start, stop and status, in: case \"$1\" in");
+        }
+        if (Stream.of(Ability.QUICK_CHECK, Ability.FENCE, Ability.NODE_CHECK).anyMatch(kit.abilities()::contains)) {
+            return Optional.empty();
+        }
+        return Optional.of("has no check, so a dead service stays in service. Next: " + howToAddCheck(kit, source));
+    }
+
+    private static String howToAddCheck(RecoveryKit kit, Path source) {
+        if (kit instanceof ExecutableKit && !Files.isDirectory(source)) {
+            return "add the verb status, which exits with 0 only while the service runs";
+        }
+        String line = Files.isDirectory(source)
+                ? "the executable quickCheck"
+                : source.toString().endsWith(".py") ? "def quick_check(ctx)" : "export function quickCheck(ctx)";
+        return "add " + line
+                + otherCheck(source).map(name -> "; ark does not call " + name).orElse("");
+    }
+
+    /** The name of a function or file that is probably meant to be the check. */
+    private static Optional<String> otherCheck(Path source) {
+        try (Stream<String> lines = Files.isDirectory(source)
+                ? Files.list(source).map(file -> String.valueOf(file.getFileName()))
+                : Files.lines(source, StandardCharsets.ISO_8859_1)) {
+            return lines.flatMap(line -> OTHER_CHECK.matcher(line.strip()).results())
+                    .map(found -> found.group(1))
+                    .findFirst();
+        } catch (IOException gone) {
+            return Optional.empty(); // the next scan reports that
+        }
+    }
+}

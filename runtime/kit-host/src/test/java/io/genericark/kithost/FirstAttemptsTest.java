@@ -1,0 +1,307 @@
+package io.genericark.kithost;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.genericark.api.FreePort;
+import io.genericark.api.Ownership;
+import io.genericark.api.Ownership.Cause;
+import io.genericark.api.Preflight;
+import io.genericark.kitclient.protocol.ClusterFacts;
+import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kitclient.protocol.Python;
+import io.genericark.kitclient.protocol.RefusedFile;
+import io.genericark.kithost.FirstAttempts.Attempt;
+import io.genericark.kithost.FirstAttempts.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No first attempt is silently wrong when its stop fails, its start fails, or its service dies. The service is no child of the kit. */
+@Tag("ci")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FirstAttemptsTest {
+    private static final String SHOPCTL = """
+            #!/bin/sh
+            cd "$(dirname "$0")"
+            echo "$1" >>calls
+            [ ! -e "$1-fails" ] || { echo "cannot $1 the shop" >&2; exit 1; }
+            case "$1" in
+              start) [ ! -e running ] && touch running ;;
+              stop) if [ -e stops-late ]; then mv stops-late stopping; else rm running; fi ;;
+              status) if [ -e stopping ]; then rm stopping running; else [ -e running ] || exit 3; fi ;;
+            esac
+            """;
+    private static final String CARELESS = """
+            export const kit = { %s };
+            export function restore(ctx) { ctx.exec(['SHOPCTL', 'start']); }
+            export function remove(ctx) { ctx.exec(['SHOPCTL', 'stop']); }
+            export const quickCheck = (ctx) => ctx.exec(['SHOPCTL', 'status']).ok;
+            """;
+
+    /** A remove whose service does not stop takes all of its time. */
+    private static final long FAILING_REMOVE_MILLIS = 6_000;
+
+    private static final Map<String, String> OTHERS = Map.of(
+            "failover.js", CARELESS.formatted(""),
+            "late.js", CARELESS.formatted(""),
+            "declared.js", CARELESS.formatted("checkAfterRemove: true"),
+            "exempt.js", CARELESS.formatted("checkAfterRemove: false"),
+            "remote.js", CARELESS.formatted("remote: true"),
+            "address.js", CARELESS.formatted("address: true"),
+            "route.js", CARELESS.formatted("") + "const move = ['aws', 'ec2', 'replace-route'];",
+            "pid.js",
+                    "export const restore = (ctx) => ctx.spawn(['sleep', '600']);\nexport const remove = (ctx) => ctx.removeFile('SHOPCTL.pid');",
+            "unchecked.js", "export const restore = () => false;\nexport const remove = (ctx) => ctx.exec(['false']);");
+
+    private Path directory;
+    private HostUnderTest host;
+
+    @BeforeAll
+    void startHost(@TempDir Path given) throws IOException {
+        directory = given;
+        for (Attempt attempt : FirstAttempts.ALL) {
+            install(attempt);
+        }
+        for (var other : OTHERS.entrySet()) {
+            install(new Attempt(other.getKey(), Verdict.WORKS, "", other.getValue()));
+        }
+        host = new HostUnderTest(directory, directory.resolve("scripts"), Python.GRAALPY);
+        host.ready();
+        await().atMost(Duration.ofMinutes(10))
+                .until(() -> host.latest().refused().stream().noneMatch(RefusedFile::willBeRetried));
+    }
+
+    @AfterAll
+    void endHost() {
+        host.close();
+    }
+
+    private void install(Attempt attempt) throws IOException {
+        var scripts = new ScriptFiles(directory);
+        Path shopctl = Files.createDirectories(shop(attempt.kit())).resolve("shopctl");
+        makeExecutable(Files.writeString(shopctl, SHOPCTL));
+        String text = attempt.text()
+                .replace("SHOPCTL", shopctl.toString())
+                .replace("CLOSED", Integer.toString(FreePort.next()));
+        var files = attempt.file().endsWith("/")
+                ? Map.of("restore", "start", "remove", "stop", "quickCheck", "status")
+                : Map.of("", "");
+        for (var file : files.entrySet()) {
+            Path written = scripts.file(attempt.file() + file.getKey(), text.replace("VERB", file.getValue()));
+            if (text.startsWith("#!")) {
+                makeExecutable(written);
+            }
+        }
+    }
+
+    private static void makeExecutable(Path file) throws IOException {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private Path shop(String kit) {
+        return directory.resolve("shops").resolve(kit);
+    }
+
+    private FromHost.Finished run(String kit, KitAction action) {
+        return run(kit, action, Cause.START, 90_000);
+    }
+
+    private FromHost.Finished run(String kit, KitAction action, Cause cause, long timeoutMillis) {
+        var ownership = new Ownership(Optional.of("node-a"), Optional.empty(), Optional.empty(), cause);
+        return host.run(
+                kit, action, kit, kit, new ClusterFacts(ownership, Optional.empty(), Optional.empty()), timeoutMillis);
+    }
+
+    private FromHost.Finished removeWithFailingStop(String kit) throws IOException {
+        Path fault = Files.createFile(shop(kit).resolve("stop-fails"));
+        var finished = run(kit, KitAction.REMOVE, Cause.START, FAILING_REMOVE_MILLIS);
+        Files.delete(fault);
+        return finished;
+    }
+
+    private static void assertQuiet(FromHost.Finished finished, Outcome outcome) {
+        assertThat(finished.outcome()).as(finished.reason()).isEqualTo(outcome);
+        assertThat(finished.warning()).isEmpty();
+        assertThat(finished.findings()).isEmpty();
+    }
+
+    private static List<Attempt> with(Verdict verdict) {
+        return FirstAttempts.ALL.stream()
+                .filter(each -> each.verdict() == verdict)
+                .toList();
+    }
+
+    static List<Attempt> working() {
+        return with(Verdict.WORKS);
+    }
+
+    static List<Attempt> warned() {
+        return with(Verdict.WARNED_AT_RESTORE);
+    }
+
+    static List<Attempt> listed() {
+        return with(Verdict.LISTED);
+    }
+
+    static List<Attempt> notStarted() {
+        return with(Verdict.NOT_STARTED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("working")
+    void allThreeFaultsAreNoticed(Attempt attempt) throws IOException {
+        String kit = attempt.kit();
+        assertThat(linesOf(attempt)).isEmpty();
+
+        Path fault = Files.createFile(shop(kit).resolve("start-fails"));
+        assertThat(run(kit, KitAction.RESTORE).outcome()).isEqualTo(Outcome.BROKEN);
+        Files.delete(fault);
+
+        assertQuiet(run(kit, KitAction.RESTORE), Outcome.OK);
+        assertQuiet(run(kit, KitAction.QUICK_CHECK), Outcome.HEALTHY);
+        assertThat(removeWithFailingStop(kit).outcome()).isIn(Outcome.BROKEN, Outcome.TIMED_OUT);
+        assertQuiet(run(kit, KitAction.REMOVE), Outcome.OK);
+
+        assertQuiet(run(kit, KitAction.RESTORE), Outcome.OK);
+        Files.delete(shop(kit).resolve("running"));
+        assertThat(run(kit, KitAction.QUICK_CHECK).outcome()).isEqualTo(Outcome.FAILED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("warned")
+    void aCheckThatCannotFailIsWarnedAboutAtTheFirstRestore(Attempt attempt) throws IOException {
+        String kit = attempt.kit();
+        Path fault = Files.createFile(shop(kit).resolve("start-fails"));
+        assertThat(run(kit, KitAction.RESTORE).outcome()).isEqualTo(Outcome.BROKEN);
+        Files.delete(fault);
+
+        var restored = run(kit, KitAction.RESTORE);
+
+        assertThat(restored.outcome()).isEqualTo(Outcome.OK);
+        assertThat(restored.warning()).contains(attempt.told(), "Next: ");
+        assertThat(restored.findings()).hasSize(1);
+        assertThat(removeWithFailingStop(kit).outcome()).isEqualTo(Outcome.BROKEN);
+    }
+
+    @ParameterizedTest
+    @MethodSource("listed")
+    void theListOfKitsSaysWhatToWrite(Attempt attempt) {
+        assertThat(linesOf(attempt)).singleElement().asString().contains(attempt.told());
+    }
+
+    private List<String> linesOf(Attempt attempt) {
+        String file = directory.resolve("scripts").resolve(attempt.file()).toString();
+        return Stream.concat(
+                        host.latest().refused().stream()
+                                .filter(each -> each.file().equals(file))
+                                .map(RefusedFile::reason),
+                        host.latest().warnings().stream()
+                                .filter(each -> each.file().equals(file))
+                                .map(each -> each.text()))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("notStarted")
+    void aMistakeBeforeAnythingStartedNeedsNoRemove(Attempt attempt) {
+        var restored = run(attempt.kit(), KitAction.RESTORE);
+
+        assertThat(restored.outcome()).as(restored.reason()).isEqualTo(Outcome.NOT_STARTED);
+        assertThat(restored.reason()).contains(attempt.told());
+    }
+
+    @Test
+    void theCheckOverrulesAReturnedFailureWhenTheGoalIsReached() throws IOException {
+        Files.deleteIfExists(shop("return-exec").resolve("running"));
+        var removed = run("return-exec", KitAction.REMOVE);
+        Path running = Files.createFile(shop("return-exec").resolve("running"));
+        var restored = run("return-exec", KitAction.RESTORE);
+        Files.delete(running);
+
+        assertThat(List.of(removed.outcome(), restored.outcome())).containsOnly(Outcome.OK);
+        assertThat(removed.warning()).contains("ended with exit code 1", "finds the service stopped");
+        assertThat(restored.warning()).contains("finds the service running");
+    }
+
+    @Test
+    void withoutACheckAReturnedFailureStandsAndAProcessIdIsNone() {
+        assertThat(run("unchecked", KitAction.RESTORE).reason()).isEqualTo("restore returned false");
+        assertThat(run("unchecked", KitAction.REMOVE).outcome()).isEqualTo(Outcome.BROKEN);
+
+        var restored = run("pid", KitAction.RESTORE);
+
+        assertThat(restored.outcome()).isEqualTo(Outcome.OK);
+        assertThat(restored.warning()).contains("no exit code");
+        assertThat(run("pid", KitAction.REMOVE).outcome()).isEqualTo(Outcome.OK);
+    }
+
+    @Test
+    void aFailoverRunsNoCheckFirstSoItsRemoveIsOnlyDoubtedUntilTheCheckHasNoticedAStop() throws IOException {
+        assertQuiet(run("failover", KitAction.RESTORE, Cause.FAILOVER, 90_000), Outcome.OK);
+        assertThat(shop("failover").resolve("calls")).hasContent("start");
+
+        assertDoubted(removeWithFailingStop("failover"));
+
+        assertQuiet(run("failover", KitAction.REMOVE), Outcome.OK);
+        assertQuiet(run("failover", KitAction.RESTORE, Cause.FAILOVER, 90_000), Outcome.OK);
+        assertThat(removeWithFailingStop("failover").reason()).contains("still finds the service running");
+    }
+
+    private static void assertDoubted(FromHost.Finished removed) {
+        assertThat(removed.outcome()).as(removed.reason()).isEqualTo(Outcome.OK);
+        assertThat(removed.findings())
+                .extracting(Preflight.Finding::severity)
+                .containsExactly(Preflight.Severity.WARNING);
+    }
+
+    @Test
+    void aDeclaredCheckNeedsNoProof() throws IOException {
+        assertQuiet(run("declared", KitAction.RESTORE), Outcome.OK);
+        assertThat(shop("declared").resolve("calls")).hasContent("start");
+
+        assertThat(removeWithFailingStop("declared").outcome()).isIn(Outcome.BROKEN, Outcome.TIMED_OUT);
+    }
+
+    @Test
+    void aServiceMayStopAfterRemoveHasReturned() throws IOException {
+        run("late", KitAction.RESTORE);
+        Files.createFile(shop("late").resolve("stops-late"));
+
+        assertQuiet(run("late", KitAction.REMOVE), Outcome.OK);
+        assertThat(shop("late").resolve("calls")).hasContent("status\nstart\nstop\nstatus\nstatus");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exempt", "remote", "address"})
+    void anExemptKitIsNotCheckedWhileItIsStopped(String kit) throws IOException {
+        assertQuiet(run(kit, KitAction.RESTORE), Outcome.OK);
+        assertQuiet(removeWithFailingStop(kit), Outcome.OK);
+
+        assertThat(shop(kit).resolve("calls")).hasContent("start\nstop");
+    }
+
+    @Test
+    void aKitThatMovesRoutesWithoutSayingSoIsOnlyDoubted() throws IOException {
+        run("route", KitAction.RESTORE);
+
+        assertDoubted(removeWithFailingStop("route"));
+    }
+}
