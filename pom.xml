@@ -89,6 +89,8 @@
     <skipTests>false</skipTests>
     <!-- Tests end before better code pays; but for the simulation, whose module takes this back. -->
     <ark.test.compiler>-XX:TieredStopAtLevel=1</ark.test.compiler>
+    <!-- Variables of the caller that no test sees. Names only, without spaces: Surefire takes no patterns. -->
+    <ark.test.unset>AWS_ACCESS_KEY_ID,AWS_SECRET_ACCESS_KEY,AWS_SESSION_TOKEN,AWS_ACCOUNT_ID,AWS_PROFILE,AWS_DEFAULT_PROFILE,AWS_REGION,AWS_DEFAULT_REGION,AWS_ROLE_ARN,AWS_ROLE_SESSION_NAME,AWS_WEB_IDENTITY_TOKEN_FILE,AWS_CONTAINER_CREDENTIALS_FULL_URI,AWS_CONTAINER_CREDENTIALS_RELATIVE_URI,AWS_CONTAINER_AUTHORIZATION_TOKEN,AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE,AWS_EC2_METADATA_DISABLED,AWS_EC2_METADATA_V1_DISABLED,AWS_EC2_METADATA_SERVICE_ENDPOINT,AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE,AWS_METADATA_SERVICE_TIMEOUT,AWS_ENDPOINT_URL,AWS_ENDPOINT_URL_EC2,AWS_ENDPOINT_URL_ELASTIC_LOAD_BALANCING_V2,AWS_ENDPOINT_URL_ROUTE_53,AWS_ENDPOINT_URL_S3,AWS_ENDPOINT_URL_SNS,AWS_ENDPOINT_URL_STS,AWS_IGNORE_CONFIGURED_ENDPOINT_URLS,AWS_USE_DUALSTACK_ENDPOINT,AWS_USE_FIPS_ENDPOINT,AWS_CA_BUNDLE,AWS_DEFAULTS_MODE,AWS_MAX_ATTEMPTS,AWS_RETRY_MODE,HTTP_PROXY,HTTPS_PROXY,ALL_PROXY,NO_PROXY,http_proxy,https_proxy,all_proxy,no_proxy,LANGUAGE,LC_ALL,LC_COLLATE,LC_CTYPE,LC_MESSAGES,LC_NUMERIC,LC_TIME,NO_COLOR,CLICOLOR_FORCE,ARK_LOCALE,ARK_SOCKET</ark.test.unset>
     <!-- Simulation: -Dark.seeds=N runs N seeds, -Dark.seed=N replays one; 0 threads is one for each core. -->
     <ark.seeds>2000</ark.seeds>
     <ark.seed/>
@@ -236,6 +238,13 @@
             <argLine>${ark.jvm.args} ${ark.test.compiler} -Xmx1g -XX:+UseSerialGC</argLine>
             <excludedGroups>${ark.excluded.tests}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <excludedEnvironmentVariables>${ark.test.unset}</excludedEnvironmentVariables>
+            <environmentVariables>
+              <LANG>C.UTF-8</LANG>
+              <TZ>UTC</TZ>
+              <AWS_CONFIG_FILE>/dev/null</AWS_CONFIG_FILE>
+              <AWS_SHARED_CREDENTIALS_FILE>/dev/null</AWS_SHARED_CREDENTIALS_FILE>
+            </environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>${ark.process.check}</junit.jupiter.extensions.autodetection.enabled>
               <ark.seeds>${ark.seeds}</ark.seeds>
@@ -254,6 +263,13 @@
             <argLine>${ark.jvm.args} ${ark.test.compiler} -Xmx512m -XX:+UseSerialGC</argLine>
             <excludedGroups>${ark.excluded.its}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <excludedEnvironmentVariables>${ark.test.unset}</excludedEnvironmentVariables>
+            <environmentVariables>
+              <LANG>C.UTF-8</LANG>
+              <TZ>UTC</TZ>
+              <AWS_CONFIG_FILE>/dev/null</AWS_CONFIG_FILE>
+              <AWS_SHARED_CREDENTIALS_FILE>/dev/null</AWS_SHARED_CREDENTIALS_FILE>
+            </environmentVariables>
             <systemPropertyVariables>
               <ark.root>${maven.multiModuleProjectDirectory}</ark.root>
             </systemPropertyVariables>

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult.Delivered;
+import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ class AwsCliTest {
         Path output = Files.createTempFile(directory, "aws", ".out");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment()
+        ChildEnvironment.clean(builder)
                 .putAll(Map.of(
                         "AWS_ENDPOINT_URL",
                         sim.endpoint().toString(),

@@ -8,6 +8,7 @@ import io.genericark.awssim.topology.Topology;
 import io.genericark.awssim.topology.TopologyBuilder;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.PacketResult.Delivered;
+import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class TopologyScriptTest {
                 .redirectOutput(directory.resolve("out").toFile())
                 .redirectError(directory.resolve("err").toFile());
         builder.command().addAll(List.of(arguments));
-        builder.environment().put("AWS_ENDPOINT_URL", sim.endpoint().toString());
+        ChildEnvironment.clean(builder).put("AWS_ENDPOINT_URL", sim.endpoint().toString());
         try {
             return builder.start().waitFor();
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.genericark.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -18,8 +19,7 @@ record AwsShell(URI endpoint, Path directory) {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        var environment = builder.environment();
-        environment.keySet().removeIf(name -> name.startsWith("AWS_"));
+        var environment = ChildEnvironment.clean(builder);
         environment.putAll(Map.of(
                 "AWS_ENDPOINT_URL", endpoint.toString(),
                 "AWS_EC2_METADATA_DISABLED", "true",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.demo.cluster.FreePorts;
+import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -72,7 +73,7 @@ final class TerraformOnMoto implements AutoCloseable {
                 .directory(directory.toFile())
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile());
-        confine(builder.environment());
+        confine(ChildEnvironment.clean(builder));
         var code = builder.start().waitFor();
         var text = Files.readString(output).strip();
         assertThat(code).as(text + "\n" + Files.readString(errors)).isZero();
@@ -82,7 +83,7 @@ final class TerraformOnMoto implements AutoCloseable {
     private void confine(Map<String, String> environment) {
         var endpoint = "http://127.0.0.1:" + port;
         var empty = directory.resolve("empty").toString();
-        environment.keySet().removeIf(name -> name.matches("(?i)(AWS|TF)_.*|.*_proxy"));
+        environment.keySet().removeIf(name -> name.startsWith("TF_"));
         environment.putAll(Map.of(
                 "AWS_ENDPOINT_URL", endpoint,
                 "AWS_EC2_METADATA_DISABLED", "true",

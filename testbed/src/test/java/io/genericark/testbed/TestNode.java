@@ -19,6 +19,7 @@ import io.genericark.shell.command.NodeCommandClient;
 import io.genericark.shell.interactive.LineRunner;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Time;
+import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -170,10 +171,7 @@ final class TestNode {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
         builder.environment().put("TMPDIR", home.toString()); // deleted after the tests
-        if (!awsVariables.isEmpty()) {
-            builder.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
-            builder.environment().putAll(awsVariables);
-        }
+        ChildEnvironment.clean(builder).putAll(awsVariables);
         builder.environment().putAll(variables);
         process = builder.start();
     }
