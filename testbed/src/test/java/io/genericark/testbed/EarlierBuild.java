@@ -19,9 +19,23 @@ import java.util.zip.ZipFile;
  * needs it is skipped where the history is missing. Stateless.
  */
 final class EarlierBuild {
-    private static final List<String> MODULES = List.of("core", "plugin-api", "runtime", "runtime/ratis-atomic-file");
+    /** What a node needs. Until 0.2.0, {@code runtime} was one module. */
+    private static final List<String> MODULES = List.of(
+            "core",
+            "plugin-api",
+            "runtime",
+            "runtime/ratis-atomic-file",
+            "runtime/base",
+            "runtime/guard",
+            "runtime/kit-client",
+            "runtime/kit-host",
+            "runtime/store",
+            "runtime/config",
+            "runtime/admin",
+            "runtime/alerts",
+            "runtime/node");
 
-    /** What every build called itself until release 0.2.0. */
+    /** What these builds report as their version, as every build did until release 0.2.0. */
     static final String VERSION = "0.1.0-SNAPSHOT";
 
     private static final int LIMIT_SECONDS = 300;

@@ -32,6 +32,7 @@ class HandOverIT {
     }
 
     @Test
+    @Tag("long")
     void switchoverMovesIt(TestCluster cluster) throws Exception {
         accepted(cluster.node(A), new Command.Switchover(cluster.tag(), B, "maintenance of node-a"));
         cluster.awaitInService(B);

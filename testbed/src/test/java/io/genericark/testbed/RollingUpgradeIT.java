@@ -7,6 +7,7 @@ import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ class RollingUpgradeIT {
     private static final String OLDEST = "92cf349d";
 
     private static final String RELEASE_0_2_0 = "3deca429";
+    private static final String LAST_RELEASE = "1183d30a";
 
     @TempDir
     private Path directory;
@@ -59,7 +61,34 @@ class RollingUpgradeIT {
 
     @Test
     @Tag("safety")
-    void nodesOfTheLastReleaseShareAClusterWithThisBuildAndEachShowsTheVersionOfTheOther() throws Exception {
+    void theServiceMovesOnceWhileAllNodesAreUpgradedFromTheLastRelease() throws Exception {
+        var released = Optional.of(
+                EarlierBuild.classPath(LAST_RELEASE, Files.createDirectories(directory.resolve("earlier"))));
+        try (var cluster = new TestCluster(directory.resolve("cluster"))) {
+            cluster.nodes().forEach(node -> node.run(released));
+            cluster.heal();
+
+            restart(cluster, C, Optional.empty());
+            restart(cluster, B, Optional.empty());
+            awaitAnswer(cluster.node(B), "status", "node-a runs an earlier version of ark", "ark cluster upgrade");
+            restart(cluster, C, released);
+            restart(cluster, C, Optional.empty());
+            assertThat(cluster.words()).isEmpty();
+
+            restart(cluster, A, Optional.empty());
+            cluster.awaitInService(B);
+            awaitAnswer(cluster.node(A), "status", "each can still go back", "ark cluster upgrade");
+            assertThat(cluster.node(A).ark("cluster", "upgrade", "--yes")).contains("the upgrade is finished");
+            for (var node : cluster.nodes()) {
+                eventually().until(() -> node.snapshot().state().formatLevel() == FormatLevels.NEWEST);
+            }
+            assertThat(cluster.words()).containsExactly("stop node-a", "start node-b");
+            cluster.assertOneOwnerAtATime();
+        }
+    }
+
+    @Test
+    void nodesOfAnOlderReleaseShareAClusterWithThisBuildAndEachShowsTheVersionOfTheOther() throws Exception {
         var released = Optional.of(
                 EarlierBuild.classPath(RELEASE_0_2_0, Files.createDirectories(directory.resolve("earlier"))));
         try (var cluster = new TestCluster(directory.resolve("cluster"))) {

@@ -35,9 +35,14 @@ class ScenariosIT {
         assertPasses(name, name + ".md");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"cross-region", "region-down", "owner-dies-midway"})
+    @Test
     @Tag("safety")
+    void theCommandsOfThePageLeadClientsInAThirdRegionToTheOwner() throws IOException {
+        assertPasses("cross-region", "cross-region.md");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"region-down", "owner-dies-midway"})
     void theCommandsOfThePageLeadClientsInAThirdRegionToTheOwnerWhateverFailsOnTheWay(String name) throws IOException {
         assertPasses(name, "cross-region.md");
     }
