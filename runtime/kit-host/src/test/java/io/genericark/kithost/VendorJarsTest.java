@@ -137,7 +137,8 @@ class VendorJarsTest {
                 org.json.Json.use();
                 com.vendor.kit.shaded.Json.use();
                 try { org.words.Words.trim(); } catch (NoClassDefFoundError e) { ctx.warn("no words"); }
-                new int[0].clone();
+                enum Mode { ON }
+                Mode.values().clone();
                 ctx.parameters().toString();
                 """));
         pack("shop");

@@ -184,7 +184,7 @@ final class KitCode {
         String name = entry.asInternalName().replace('/', '.');
         try {
             Class<?> type = Class.forName(name, false, user.getClassLoader());
-            reach(type);
+            reach(element(type));
             return Optional.of(type);
         } catch (ClassNotFoundException e) {
             lack(user, name.replaceAll("^\\[+L|;$", ""));
@@ -194,6 +194,10 @@ final class KitCode {
                     e.getCause() instanceof ClassNotFoundException above ? String.valueOf(above.getMessage()) : name);
         }
         return Optional.empty();
+    }
+
+    private static Class<?> element(Class<?> type) {
+        return type.isArray() ? element(type.getComponentType()) : type;
     }
 
     private void lack(Class<?> user, String name) {
