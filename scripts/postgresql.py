@@ -10,6 +10,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/standby.py         following the primary
   ark_postgresql/primary.py         promotion, checks and shutdown
   ark_postgresql/history.py         timelines and their terms
+  ark_postgresql/slots.py           replication slots
   ark_postgresql/members.py       the member resources of 0.2.0
 """
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 
-from ark_database.common import health, healthy, last_line
+from ark_database.common import health, healthy
 from ark_postgresql.history import HISTORY, TERM, History, Terms
 from ark_postgresql.replicated import Disk, Replicated
 from ark_postgresql.server import quoted, row_of
-from ark_postgresql.slots import fingerprint, slot
-from ark_postgresql.streaming import UNUSED_SLOT, Status
+from ark_postgresql.slots import LOCAL_SLOTS, UNUSED_SLOT, fingerprint, slot
+from ark_postgresql.streaming import Status
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -52,12 +52,9 @@ commit;"""
 ADMIT = r'''grep -q ark_replicator "$1" ||
   sed -i --follow-symlinks '1i host replication,postgres ark_replicator all scram-sha-256  # added by ark' "$1"'''
 
-# Before a promotion: appends the line $2 to the history file $1, creates the file $3, and removes from the file $4 what ALTER SYSTEM
-# must not decide. PostgreSQL begins the next history file with the text of the present one, unless the archive has that file.
-PREPARE = r'''printf '%s\n' "$2" >> "$1"
-: > "$3"
-names='^[[:space:]]*(synchronous_standby_names|primary_conninfo)\>'
-if grep -Eqsi "$names" "$4"; then sed -Ei "/$names/Id" "$4"; sync "$4"; fi'''
+# Before a promotion: appends the line $2 to the history file $1, and creates the file $3.
+# PostgreSQL begins the next history file with the text of the present one, unless the archive has that file.
+PREPARE = r'''printf '%s\n' "$2" >> "$1"; : > "$3"'''
 
 CAUGHT_UP_BYTES = 16 << 20
 
@@ -66,7 +63,9 @@ class Primary(Replicated):
     """The copy of the node that owns the resource."""
 
     def restore(self) -> None:
+        self.refuse_unfinished_recovery()
         self.let_go()
+        self.repeat_kill_report()
         status = self.running()
         if status and not status.in_recovery:
             if Terms(self).promoted_from:  # the last restore was interrupted
@@ -107,9 +106,12 @@ class Primary(Replicated):
         """Afterwards a standby runs with the settings of the primary."""
         self.take_over()
         self.ctx.gate()
+        if not standby:
+            self.prepare_start()
+        self.reset_settings('synchronous_standby_names|primary_conninfo')  # ALTER SYSTEM must not decide these
         Terms(self).save(disk.identity, disk.history, self.cluster.term, promoted_from=disk.history.timeline)
         self.must('record the term', self.as_user('sh', '-ec', PREPARE, 'sh', self.history_file(disk.history.timeline),
-                                                  f'{TERM}{self.cluster.term}', self.claim, f'{self.data}/postgresql.auto.conf'))
+                                                  f'{TERM}{self.cluster.term}', self.claim))
         if self.acknowledgers():
             self.delete(self.alone)
         if not standby:
@@ -160,17 +162,26 @@ class Primary(Replicated):
             self.write(self.history_file(history.timeline), history.text())
         terms.save(terms.identity, history, self.cluster.term)
 
-    def request_checkpoint(self) -> None:
-        """The checkpoint goes on when the statement is cancelled."""
-        answer = self.run('psql', '-Xq', '-v', 'VERBOSITY=verbose', '-d', self.place(), '-c', 'set statement_timeout = 100',
-                          '-c', 'checkpoint', timeout=5000)
-        if not answer.ok and ' 57014: ' not in answer.stderr:
-            self.ctx.log.warn(f'cannot request a checkpoint: {last_line(answer.stderr)}')
-
     def remove(self) -> None:
-        if not self.ctx.exists(self.signal) or self.ctx.exists(self.claim):
-            self.stop()
-            self.demote()
+        if self.is_demoted():
+            return
+        if self.alive():
+            if slots := self.local_slots():
+                self.ctx.warn(f'these replication slots do not move with the primary: {slots}. Next, if it moves: create them on the new primary')
+            self.checkpoint(self.ctx.time_left() // 4)
+        self.stop()
+        self.release()
+
+    def local_slots(self) -> str:
+        """Empty if there are none, or the server does not answer."""
+        return ''.join(self.query(LOCAL_SLOTS)[0])
+
+    def preflight(self) -> list[Finding]:
+        findings = super().preflight()
+        if self.alive() and not self.is_demoted() and (slots := self.local_slots()):
+            findings.append({'severity': 'warning', 'what': f'a move of the primary loses these replication slots: {slots}',
+                             'next': 'create them again after each move; from PostgreSQL 17 on, mark logical slots for failover'})
+        return findings
 
     def recover(self) -> None:
         if not self.initialised():
@@ -243,7 +254,7 @@ class Primary(Replicated):
         elif seen['redo'] >= int(since):
             self.delete(self.alone)
             return False  # the position must be read afterwards
-        self.request_checkpoint()
+        self.checkpoint(100)
         return False
 
     def admit_standbys(self, comment: str | None) -> None:

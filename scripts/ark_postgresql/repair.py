@@ -14,6 +14,16 @@ if TYPE_CHECKING:
 COMMITS = r'''"$@" | awk '{ sub(/.* lsn: /, "") } /^[0-9A-F]+\/[0-9A-F]+, prev / { last = $1 }
                          /^[^ ]+ prev [^ ]+ desc: COMMIT(_PREPARED)? / { commits++ } END { print commits + 0, last }' '''
 
+# Moves the WAL from its own directory $1 into the old data $2, and puts that of the new copy $3 there.
+REPLACE_WAL = r'''mkdir -p "$2/pg_wal.old"
+find "$1" -mindepth 1 -maxdepth 1 -regextype posix-extended -regex '.*/([0-9A-F]{8}[^/]*|archive_status|summaries)' \
+  -exec mv --backup=numbered -t "$2/pg_wal.old" {} +
+mv -t "$1" "$1"/ark-new/*
+rmdir "$1/ark-new"
+ln -sfT "$1" "$3/pg_wal"
+sync "$1" "$3"
+'''
+
 
 class Repairable(Streaming):
     """A server that may have to give up its own history."""
@@ -109,16 +119,29 @@ class Repairable(Streaming):
         self.ctx.log.warn(f'copying {primary} into {self.data}')
         new, old = f'{self.own}/new', f'{self.own}/replaced'
         self.ctx.gate()
-        self.delete(new)
-        self.must(f'copy {primary}', self.run('pg_basebackup', '-D', new, '-X', 'stream', '-c', 'fast', '-d',
-                                              self.conninfo([self.members[primary]]), remote=True))
+        wal = self.wal_disk()
+        self.delete(new, *([f'{wal}/ark-new'] if wal else []))
+        self.must(f'copy {primary}', self.run('pg_basebackup', '-D', new, *([f'--waldir={wal}/ark-new'] if wal else []), '-X', 'stream',
+                                              '-c', 'fast', '-d', self.conninfo([self.members[primary]]), remote=True))
         self.write(f'{new}/standby.signal')
+        if wal:
+            self.write(self.rewinding)  # the old data is about to lose its WAL
+            self.must(f'replace the WAL in {wal}', self.as_user('sh', '-ec', REPLACE_WAL, 'sh', wal, self.data, new))
         if self.initialised() or (replace and self.ctx.list_dir(self.data)):
             self.delete(old)
             self.must(f'move {self.data} to {old}', self.in_parent('mv', '-T', self.data, old))
+            if wal:
+                self.must(f'keep the old WAL in {old}', self.as_user('sh', '-ec', 'rm "$1"; mv -T "$1.old" "$1"', 'sh', f'{old}/pg_wal'))
         self.delete(f'{self.own}/terms')  # they are those of the old data
         self.must(f'move {new} to {self.data}', self.in_parent('mv', '-T', new, self.data))
         self.delete(self.rewinding)
+
+    def wal_disk(self) -> str:
+        """Where pg_wal leads if it is a link; otherwise empty."""
+        link = f'{self.data}/pg_wal'
+        if not self.as_user('test', '-L', link).ok:
+            return ''
+        return self.must(f'follow the link {link}', self.as_user('realpath', '-e', link)).rstrip('\n')
 
     def follows(self, primary: str) -> bool:
         """Whether it streams soon after it has replayed its own WAL. Returns at once when it never will."""

@@ -25,14 +25,19 @@ LAST_RECORD = r'''xargs -0 sync -- || exit
   if (sub(/^[^(]*\(rec.tot\): *[0-9]+\/ */, "", last)) { gsub(/,/, "", last); split(last, f) }
   print code, f[1], f[5], f[9] }' '''
 
+# Removes the settings whose names match $2 from the file $1.
+RESET = r'''names="^[[:space:]]*($2)\>"
+if grep -Eqsi "$names" "$1"; then sed -Ei "/$names/Id" "$1"; sync "$1"; fi'''
+
 
 class Disk:
     """What the files of a copy show."""
 
-    def __init__(self, identity: str, history: History, end: int, needed: int, strays: list[int], knows_term: bool) -> None:
+    def __init__(self, identity: str, history: History, end: int, needed: int, strays: list[int], knows_term: bool, was_primary: bool) -> None:
         self.identity = identity
         self.history = history
         self.knows_term = knows_term
+        self.was_primary = was_primary  # when it last ran
         self.end = end  # of its WAL
         self.needed = needed  # the data is consistent only when this much is replayed
         self.strays = strays  # later timelines, of which it has a history file and no WAL
@@ -50,6 +55,8 @@ class Replicated(Repairable):
         self.peer_user = 'ark_replicator'
         self.source: str | None = None  # the node to receive from
         self.alone = f'{self.own}/alone'  # commits may not wait for standbys yet, whatever the configuration says
+        self.killed = f'{self.own}/killed'
+        self.is_reporting = False  # the action is `position`
 
     def peer_password(self) -> str:
         return self.cluster.secret
@@ -66,7 +73,15 @@ class Replicated(Repairable):
 
     def settings(self) -> dict[str, str]:
         return {**super().settings(), 'synchronous_standby_names': self.acknowledgers(), 'primary_slot_name': slot(self.ctx.node),
-                'primary_conninfo': self.following([self.members[self.source]]) if self.source else ''}
+                'primary_conninfo': self.following([self.members[self.source]], 'dbname=postgres') if self.source else ''}
+
+    def defaults(self, settings: dict[str, str]) -> dict[str, str]:
+        """From version 17 on, standbys copy the logical slots that are marked for failover. No subscriber may get ahead of them."""
+        if settings['wal_level'] != 'logical' or int(self.version() or 0) < 17:
+            return super().defaults(settings)
+        awaited = self.cluster.acknowledgers.nodes if self.ctx.owner == self.ctx.node and self.cluster.acknowledgers.count else []
+        return {**super().defaults(settings), 'sync_replication_slots': 'on', 'hot_standby_feedback': 'on',
+                'synchronized_standby_slots': ','.join(map(slot, awaited))}
 
     def take_over(self) -> None:
         """From now on a member resource leaves this server alone."""
@@ -93,7 +108,21 @@ class Replicated(Repairable):
         row = self.query(self.status_query())[0] if self.initialised() and self.alive() else []
         return Status(row, self.settings()) if row else None
 
+    def report_kill(self, text: str) -> None:
+        """The cluster shows no warning of `position`, so the next action repeats it."""
+        super().report_kill(text)
+        if self.is_reporting:
+            self.as_user('sh', '-c', 'cat > "$1"', 'sh', self.killed, text=text)  # a full disk must not prevent the position
+
+    def repeat_kill_report(self) -> None:
+        if text := self.read(self.killed):
+            self.ctx.warn(text)
+            self.delete(self.killed)
+
     def position(self) -> CopyPosition | Literal['empty']:
+        self.is_reporting = True
+        self.refuse_unfinished_recovery()
+        self.require_config()
         self.let_go()
         standby = self.stop_receiving(self.running())
         return self.whole_copy(standby).position() if self.initialised() else 'empty'
@@ -115,13 +144,28 @@ class Replicated(Repairable):
         return None
 
     def halt(self) -> None:
-        """Afterwards none of its processes is left, and it starts as a standby."""
+        """Afterwards none of its processes is left. Needs no room on the disk."""
         self.ctx.gate()
         if self.alive():
             self.shut_down(HUNG_SECONDS)
-        if not self.ctx.exists(self.signal) or self.ctx.exists(self.claim):
-            self.demote()
+        if not self.is_demoted():
+            self.release()
         self.end()
+
+    def prepare_start(self) -> None:
+        """Of a standby. A recovery target that a restored backup has left would stop its replay."""
+        self.demote()
+        self.reset_settings(r'recovery_target\w*')
+
+    def reset_settings(self, names: str) -> None:
+        self.must(f'change {self.data}/postgresql.auto.conf', self.as_user('sh', '-ec', RESET, 'sh', f'{self.data}/postgresql.auto.conf', names))
+
+    def refuse_unfinished_recovery(self) -> None:
+        """Before anything is stopped or changed: an administrator may be running that recovery."""
+        if self.ctx.exists(f'{self.data}/recovery.signal') or (
+                self.ctx.exists(f'{self.data}/backup_label') and not any(len(name) == 24 for name in self.wal_files())):
+            raise self.ctx.KitError('BROKEN', f'{self.data} is a backup whose recovery has not finished. Next: follow "Restore to a point in'
+                                              f' time" in docs/guides/postgresql.md, or: ark data rebuild {self.ctx.tag} {self.ctx.node}')
 
     def whole_copy(self, standby: Status | None) -> Disk:
         """Fails for a copy that cannot be promoted."""
@@ -160,7 +204,8 @@ class Replicated(Repairable):
         identity = control['Database system identifier']
         was_primary = control['Database cluster state'] not in ('in archive recovery', 'shut down in recovery')
         knows_term = Terms(self).complete(identity, history, was_primary)
-        return Disk(identity, history, end, lsn(control['Minimum recovery ending location']), [each for each in later if each > timeline], knows_term)
+        strays = [each for each in later if each > timeline]
+        return Disk(identity, history, end, lsn(control['Minimum recovery ending location']), strays, knows_term, was_primary)
 
     def history_file(self, timeline: int) -> str:
         return f'{self.data}/pg_wal/{timeline:08X}.history'

@@ -170,9 +170,18 @@ class Server(DataDirectory):
     def users_config(self) -> str:
         return self.ctx.param('config-file') or f'{self.data}/postgresql.conf'
 
-    def defaults(self) -> str:
-        """Lines that the user's own file overrides."""
-        return f"listen_addresses = {quoted(self.ctx.param('listen'))}\n" if self.sets_listen_addresses() else ''
+    def require_config(self) -> None:
+        if self.initialised() and not self.ctx.exists(self.users_config()):
+            raise self.ctx.KitError('BROKEN', f'{self.users_config()} does not exist. Next: {self.advice_on_missing_config()}')
+
+    def advice_on_missing_config(self) -> str:
+        if self.ctx.param('config-file'):
+            return f'copy it and the files that it names to this node, or: ark resource set {self.ctx.tag} config-file=FILE'
+        return 'Debian and Ubuntu keep it in /etc/postgresql; follow "Adopt a running database" in docs/guides/postgresql.md'
+
+    def defaults(self, settings: dict[str, str]) -> dict[str, str]:
+        """Settings that the user's own file overrides."""
+        return {'listen_addresses': self.ctx.param('listen')} if self.sets_listen_addresses() else {}
 
     def sets_listen_addresses(self) -> bool:
         """Once it was replicated: its clients rely on them, also when replication has ended."""
@@ -181,15 +190,16 @@ class Server(DataDirectory):
     def configure(self, **more: str) -> None:
         if not self.ctx.exists(self.config):
             self.make_own_directory()
-        lines = [f'{name} = {quoted(value)}\n' for name, value in {**self.settings(), **more}.items()]
+        settings = {**self.settings(), **more}
         self.write(self.config, '# Written by ark. Your own settings belong in the file that is included here.\n'
-                                f'{self.defaults()}include {quoted(self.users_config())}\n' + ''.join(lines))
+                                f'{config_lines(self.defaults(settings))}include {quoted(self.users_config())}\n{config_lines(settings)}')
 
     def launch(self, *options: str, **settings: str) -> None:
         """Starts it, in the role that its data directory shows, unless it runs already."""
         self.ctx.gate()
         if self.alive():
             return
+        self.require_config()
         self.make_own_directory()
         self.configure(**settings)
         if not self.ctx.exists(self.sockets):  # below /run, it may be made only by a unit that is disabled
@@ -249,16 +259,31 @@ class Server(DataDirectory):
             if stopped.ok or not self.alive():
                 return
             if time.monotonic() >= deadline or not (stopped.timed_out or 'does not shut down' in stopped.stderr):
-                self.ctx.warn(f'PostgreSQL did not shut down and was killed: {last_line(stopped.stderr)}')
+                self.report_kill(f'PostgreSQL did not shut down and was killed: {last_line(stopped.stderr)}')
                 return
             remains = self.remains_of_shutdown()
             if was_done and remains is not None:
                 if 'archiver' in remains:
-                    self.ctx.warn('PostgreSQL had shut down except for its archiver, which was ended. The WAL that is not archived'
-                                  f' is in {self.data}/pg_wal. Next: check why archive_command is slow or hangs')
+                    self.report_kill('PostgreSQL had shut down except for its archiver, which was ended. The WAL that is not archived'
+                                     f' is in {self.data}/pg_wal. Next: check why archive_command is slow or hangs')
+                else:
+                    self.report_kill(f'PostgreSQL had written its last checkpoint, but did not end and was killed. Next: read {self.own}/server.log')
                 self.request_stop('immediate', HUNG_SECONDS + 2)  # this ends archive_command too, by force after 5 s
                 return
             was_done = remains is not None
+
+    def report_kill(self, text: str) -> None:
+        self.ctx.warn(text)
+
+    def checkpoint(self, millis: int) -> None:
+        """Writes the dirty buffers while clients still work, so that a shutdown has little left to write.
+
+        Waits at most this long; the checkpoint then goes on.
+        """
+        answer = self.run('psql', '-Xq', '-v', 'VERBOSITY=verbose', '-d', self.place(), '-c', f'set statement_timeout = {max(1, millis)}',
+                          '-c', 'checkpoint', timeout=millis + 3000)
+        if not answer.ok and ' 57014: ' not in answer.stderr:
+            self.ctx.log.warn(f'cannot request a checkpoint: {last_line(answer.stderr)}')
 
     def request_stop(self, mode: str, seconds: int) -> ExecResult:
         return self.run('pg_ctl', '-D', self.data, '-m', mode, '-s', '-w', '-t', str(seconds), 'stop', timeout=(seconds + 2) * 1000)
@@ -291,6 +316,9 @@ class Server(DataDirectory):
         if needed and major != needed:
             return [{'severity': 'error', 'what': f'the data needs PostgreSQL {needed}', 'next': change,
                      'why': f"{self.program('postgres')} is version {major}"}]
+        if (needed or self.ctx.param('config-file')) and not self.ctx.exists(self.users_config()):
+            return [{'severity': 'error' if needed else 'warning', 'what': f'{self.users_config()} does not exist',
+                     'next': self.advice_on_missing_config()}]
         if needed:
             read = self.run('postgres', '-C', 'wal_level', '-D', self.data, '-c', f'config_file={self.users_config()}')
             if not read.ok:
@@ -327,6 +355,10 @@ def row_of(answer: ExecResult) -> tuple[list[str], str]:
     if answer.ok:
         return answer.stdout.rstrip('\n').split('|'), ''
     return [], 'timeout expired' if answer.timed_out else answer.stderr.partition('\n')[0]
+
+
+def config_lines(settings: dict[str, str]) -> str:
+    return ''.join(f'{name} = {quoted(value)}\n' for name, value in settings.items())
 
 
 def leading_digits(text: str) -> str:

@@ -8,12 +8,15 @@ from ark_database.common import last_line
 from ark_postgresql.history import HISTORY, History, Terms
 from ark_postgresql.replicated import Disk, Replicated
 from ark_postgresql.server import quoted, row_of
-from ark_postgresql.slots import slot
-from ark_postgresql.streaming import UNUSED_SLOT, Status
+from ark_postgresql.slots import is_own, slot
+from ark_postgresql.streaming import Status
 
 # Whether no session is left for an ordinary user.
 FULL = """select count(*) >= current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
   - coalesce(current_setting('reserved_connections', true)::int, 0) from pg_stat_activity where backend_type = 'client backend'"""
+
+# Empties the directory $1. PostgreSQL does not start with half a slot, but discards a directory that ends in .tmp.
+REMOVE_SLOTS = 'cd "$1"; for slot in *; do mv -T -- "$slot" "$slot.tmp"; done; sync .; rm -r -- *.tmp'
 
 
 class Standby(Replicated):
@@ -23,8 +26,11 @@ class Standby(Replicated):
         primary = self.source = self.ctx.owner
         if not primary or primary not in self.others:
             raise self.ctx.KitError('TRANSIENT', 'there is no primary to follow')
+        if not self.cluster.rebuild:
+            self.refuse_unfinished_recovery()
         self.let_go()
         self.take_over()
+        self.repeat_kill_report()
         status = self.running()
         if status and status.source and Terms(self).term != self.cluster.term:  # it could not be promoted, so it must not count as current
             self.source = None
@@ -34,6 +40,7 @@ class Standby(Replicated):
             if status.overridden:
                 self.ctx.warn(status.override_warning(self))
             self.write_password()  # the cluster key may have changed
+            self.drop_unused_slots(status)
             return
         if not status or not status.in_recovery:
             self.halt()
@@ -69,6 +76,8 @@ class Standby(Replicated):
         for own, its in zip(disk.history.promotions[:disk.history.shared_with(theirs)], theirs.promotions):
             its.term = own.term if its.term is None else its.term
         self.source = primary
+        if disk.was_primary:
+            self.remove_slots_of_primary(primary)
         if fork:
             self.await_checkpoint(primary, theirs.timeline)
             self.rewind(primary, fork)
@@ -82,6 +91,7 @@ class Standby(Replicated):
         if standby:
             self.reconfigure(**standby.fixed)
         else:
+            self.prepare_start()
             self.start()
         if not self.follows(primary):
             why = f'it does not follow {primary}: {self.log_end()}'
@@ -90,20 +100,34 @@ class Standby(Replicated):
             raise self.ctx.KitError('TRANSIENT', f'{why}. Next: read {self.log_files()[-1]}')
 
     def follows(self, primary: str) -> bool:
-        """Drops the slots that it had as a primary, too."""
         attempts = 0
         while attempts < 30:
             self.ctx.sleep(20 + 20 * attempts)
             status = self.status()
-            if status.has_slots:
-                self.execute('drop the slots of a former primary',
-                             f'select pg_drop_replication_slot(slot_name) from pg_replication_slots where {UNUSED_SLOT}')
             if 'primary_conninfo' in status.overridden:
                 self.reset_conninfo()
             elif status.source:
                 return True
             attempts = min(attempts + 1, 15) if status.replaying else attempts + 1
         return False
+
+    def remove_slots_of_primary(self, primary: str) -> None:
+        """Of a stopped server, as pg_rewind does. Nothing would read them here, so they would keep all WAL."""
+        names = self.must('list the replication slots', self.as_user('ls', f'{self.data}/pg_replslot')).split()
+        if names:
+            self.ctx.gate()
+            self.must('remove the replication slots', self.as_user('sh', '-ec', REMOVE_SLOTS, 'sh', f'{self.data}/pg_replslot'))
+        if others := [name for name in names if not is_own(name)]:
+            self.ctx.warn(f'the replication slots of this former primary were removed: {", ".join(others)}.'
+                          f' Next: create them on {primary}, unless they are marked for failover')
+
+    def drop_unused_slots(self, status: Status) -> None:
+        """Those of the kit are left from a promotion that failed. Others may keep max-keep-wal."""
+        for name, kept in status.unused_slots.items():
+            if is_own(name) or kept > self.ctx.param('max-keep-wal') << 20:
+                self.execute(f'drop the slot {name}', f'select pg_drop_replication_slot({quoted(name)})')
+                if not is_own(name):
+                    self.ctx.warn(f'the unused replication slot {name} was dropped: it kept {kept >> 20} MB of WAL, more than max-keep-wal')
 
     def query_as_standby(self, sql: str, primary: str) -> tuple[list[str], str]:
         """By a replication connection, which does not count against max_connections."""

@@ -8,18 +8,23 @@ from __future__ import annotations
 import json
 
 from ark_postgresql.server import END, Server, quoted
+from ark_postgresql.slots import STANDBY_SLOTS
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
     from ark import Context
     from ark_postgresql.server import Address
 
-# After END: makes a standby of the data, as the user $2.
-DEMOTE = END + r'''
+# Makes a standby of the data directory $1.
+DEMOTE = '''if [ -e "$1/PG_VERSION" ] && [ ! -e "$1/standby.signal" ]; then : > "$1/standby.signal"; fi
+rm -f "$1.ark/primary" "$1.ark/promoting"'''
+
+# END, and then DEMOTE as the user $2. A server that is gone counts as stopped, also on a disk that is full or read-only: the kit
+# repeats DEMOTE before the next start.
+RELEASE = END + f'''
 as=
 if [ "$(id -u)" = 0 ]; then as="setpriv --reuid $2 --regid $(id -g "$2") --init-groups"; fi
-exec $as sh -ec 'if [ -e "$1/PG_VERSION" ] && [ ! -e "$1/standby.signal" ]; then : > "$1/standby.signal"; fi
-                 rm -f "$1.ark/primary" "$1.ark/promoting"' sh "$data"
+$as sh -ec '{DEMOTE}' sh "$data" 2>/dev/null || true
 '''
 
 # Writes the password file $1, unless it is up to date: a standby may read it at any time.
@@ -38,8 +43,6 @@ POSITION = '''select pg_is_in_recovery(),
 SYNCHRONOUS = """select current_setting('synchronous_standby_names') <> ''
   and current_setting('synchronous_commit') not in ('off', 'local')"""
 
-UNUSED_SLOT = "starts_with(slot_name, 'ark_') and slot_type = 'physical' and not active"
-
 STATUS = f"""select json_build_object('in_recovery', pg_is_in_recovery(), 'synchronous', ({SYNCHRONOUS}),
   'receiver', (select json_build_array(sender_host, sender_port, greatest(latest_end_lsn - flushed_lsn, 0)::bigint)
                from pg_stat_wal_receiver where status = 'streaming'),
@@ -49,7 +52,7 @@ STATUS = f"""select json_build_object('in_recovery', pg_is_in_recovery(), 'synch
   'replayed', coalesce(pg_last_wal_replay_lsn(), '0/0') - '0/0', 'replaying', pg_last_wal_receive_lsn() is null,
   'receiver_pid', (select max(pid) from pg_stat_activity where backend_type = 'walreceiver'),
   'config_file', current_setting('config_file'),
-  'has_slots', exists (select from pg_replication_slots where {UNUSED_SLOT}),
+  'unused_slots', ({STANDBY_SLOTS}),
   'fixed', (select json_object_agg(name, current_setting(name))
             from unnest(array['wal_level', 'hot_standby', 'recovery_target_timeline']) as name),
   'settings', (select json_object_agg(name, json_build_array(setting, coalesce(sourcefile, ''), context))
@@ -83,7 +86,7 @@ class Status:
         self.replayed: int = fields['replayed']
         self.replaying: bool = fields['replaying']  # it has not asked for WAL since its start
         self.receiver_pid: int | None = fields['receiver_pid']
-        self.has_slots: bool = fields['has_slots']  # of this kit, and unused
+        self.unused_slots: dict[str, int] = fields['unused_slots'] or {}  # of a standby; the bytes of WAL that each keeps
         self.reads_kit_file: bool = fields['config_file'].endswith('.ark/postgresql.conf')  # not if it was started by hand
         self.fixed: dict[str, str] = fields['fixed']  # settings that a reload must repeat, because only a start changes them
         self.values: dict[str, str] = {name: value for name, (value, _, _) in fields['settings'].items()}
@@ -131,15 +134,23 @@ class Streaming(Server):
         self.claim = f'{self.own}/primary'
         self.rewinding = f'{self.own}/rewinding'
 
-    def demotion(self) -> list[str]:
-        return ['/bin/sh', '-c', DEMOTE, 'ark-end', self.data, self.user]
+    def release_step(self) -> list[str]:
+        return ['/bin/sh', '-c', RELEASE, 'ark-end', self.data, self.user]
 
     def let_go(self) -> None:
-        self.ctx.let_go(self.demotion())
+        self.ctx.let_go(self.release_step())
+
+    def release(self) -> None:
+        self.must('end PostgreSQL', self.ctx.exec(self.release_step()))
 
     def demote(self) -> None:
-        """From now on it belongs to the member, and starts as a standby."""
-        self.must(f'make a standby of {self.data}', self.ctx.exec(self.demotion()))
+        """From now on it starts as a standby."""
+        self.release()
+        if not self.is_demoted():
+            self.must(f'make a standby of {self.data}', self.as_user('sh', '-ec', DEMOTE, 'sh', self.data))
+
+    def is_demoted(self) -> bool:
+        return self.ctx.exists(self.signal) and not self.ctx.exists(self.claim)
 
     def conninfo(self, places: list[Address], *more: str) -> str:
         return ' '.join(['host=' + ','.join(address for address, _ in places),
