@@ -66,7 +66,9 @@ final class SimulatedMachine {
     }
 
     void start(ActionOrder order) {
-        if (order.action() == Action.RESTORE || order.action() == Action.RECOVER) {
+        var conduct = kits.conduct(id, order);
+        if ((order.action() == Action.RESTORE || order.action() == Action.RECOVER)
+                && conduct.result().outcome() != ActionResult.Outcome.POSTPONED) {
             active.add(order.tag());
         }
         var routine = order.action() == Action.QUICK_CHECK || order.action() == Action.DEEP_CHECK;
@@ -74,7 +76,6 @@ final class SimulatedMachine {
             trace.event(id, order.action().word() + " " + order.tag() + with(order) + ", epoch " + order.epoch());
         }
         running.put(order.actionId(), order);
-        var conduct = kits.conduct(id, order);
         switch (conduct.end()) {
             case ANSWERS -> clock.in(conduct.millis(), () -> finish(order, conduct.result()));
             case HANGS -> clock.in(order.timeoutMillis(), () -> finish(order, conduct.result()));

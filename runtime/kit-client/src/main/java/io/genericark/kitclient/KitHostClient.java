@@ -214,6 +214,7 @@ public final class KitHostClient implements KitHost {
 
     private void hear(FromHost message) {
         switch (message) {
+            case FromHost.Started _ -> listener.onStarted();
             case FromHost.Ready ready -> listener.onReady(ready);
             case FromHost.Described described -> listener.onDescribed(described);
             case FromHost.Finished finished -> {

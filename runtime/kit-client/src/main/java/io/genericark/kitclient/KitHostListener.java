@@ -8,6 +8,9 @@ import io.genericark.kitclient.protocol.FromHost;
  */
 public interface KitHostListener {
 
+    /** The host takes actions, and begins to load its kits. */
+    default void onStarted() {}
+
     /** The host is running and has these kits. Repeated after each {@code describe}. */
     void onReady(FromHost.Ready ready);
 

@@ -72,6 +72,7 @@ public final class KitHostMain {
             children.killAll();
             halt(exit);
         });
+        say(toNode, new FromHost.Started());
         host.describe();
         host.watch();
         HostExit end = listen(fromNode, host);

@@ -35,7 +35,7 @@ import java.util.TreeMap;
  * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows Forced in {@link ResourceRemoval}. After a quickCheck with the outcome DRIFTED the resource is In
  * with a warning, and a recover follows. After a restore or recover with the outcome NOT_STARTED it has failed, and no remove follows.
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
- * deadline has TIMED_OUT.
+ * deadline has TIMED_OUT. An action that is POSTPONED leaves the state as it is.
  */
 public final class ActionOutcomes {
     private ActionOutcomes() {}
@@ -75,6 +75,7 @@ public final class ActionOutcomes {
     private static LocalResource restored(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         return switch (result.outcome()) {
             case OK -> RestoredService.of(step, resource, local, result);
+            case POSTPONED -> local.idle();
             case CANCELLED -> local.with(new LocalState.Unsure("restore was cancelled"));
             case INDETERMINATE ->
                 local.attempts() < ResourceReconciler.ATTEMPTS
@@ -106,7 +107,7 @@ public final class ActionOutcomes {
                 local.state() instanceof LocalState.Restored restored
                         ? RestoredService.unconfirmed(step, resource, local, restored, result)
                         : checkFailed(step, resource, local, result.reason());
-            case CANCELLED -> local.idle();
+            case CANCELLED, POSTPONED -> local.idle();
             case UNANSWERED ->
                 local.state() instanceof LocalState.Restored restored
                         ? RestoredService.unconfirmed(step, resource, local, restored, result)
@@ -162,7 +163,7 @@ public final class ActionOutcomes {
         var next = nextCheck(step, resource);
         return switch (result.outcome()) {
             case OK -> local.in(step.now, next, result.warning());
-            case CANCELLED -> local.idle();
+            case CANCELLED, POSTPONED -> local.idle();
             case UNSUPPORTED ->
                 local.stillDrifted(step.now, next, before.warning().text());
             case FAILED, NOT_STARTED, DRIFTED, UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT ->
@@ -176,6 +177,7 @@ public final class ActionOutcomes {
                 + local.state().reason();
         return switch (result.outcome()) {
             case OK -> RecoveredService.of(step, local);
+            case POSTPONED -> local.idle();
             case CANCELLED -> RecoveredService.interrupted(step, local, "recover was cancelled");
             case UNSUPPORTED ->
                 local.state() instanceof LocalState.Silent

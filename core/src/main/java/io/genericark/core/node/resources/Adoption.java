@@ -110,7 +110,7 @@ public final class Adoption {
             case FAILED, NOT_STARTED ->
                 local.with(new LocalState.NotIn("it has ended while ark was stopped here: " + why));
             case UNSUPPORTED -> local.in(step.now, LocalResource.NEVER, "");
-            case CANCELLED -> local.idle();
+            case CANCELLED, POSTPONED -> local.idle();
             case OK, DRIFTED, UNANSWERED, UNKNOWN, INDETERMINATE, TIMED_OUT ->
                 ActionOutcomes.couldNotTell(step, resource, local, why);
         };

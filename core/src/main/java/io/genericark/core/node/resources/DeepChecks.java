@@ -40,7 +40,7 @@ final class DeepChecks {
             case UNKNOWN, UNANSWERED, INDETERMINATE, TIMED_OUT -> inconclusive(step, local, result.reason());
             case UNSUPPORTED ->
                 found(step, local, 0, "the kit has no deepCheck, so the policy deep-check-interval has no effect");
-            case CANCELLED -> local.idle();
+            case CANCELLED, POSTPONED -> local.idle();
         };
     }
 

@@ -120,7 +120,9 @@ public final class ResourceRemoval {
         if (result.outcome() == ActionResult.Outcome.OK) {
             return LocalResource.out(result.warning());
         }
-        return force(step, resource, local, result.reason());
+        return result.outcome() == ActionResult.Outcome.POSTPONED
+                ? local.idle()
+                : force(step, resource, local, result.reason());
     }
 
     static LocalResource force(NodeStep step, Resource resource, LocalResource local, String reason) {

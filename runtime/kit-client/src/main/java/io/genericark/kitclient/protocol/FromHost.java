@@ -15,12 +15,16 @@ import org.slf4j.event.Level;
 /** The messages from the kit-host to the node. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
+    @JsonSubTypes.Type(value = FromHost.Started.class, name = "started"),
     @JsonSubTypes.Type(value = FromHost.Ready.class, name = "ready"),
     @JsonSubTypes.Type(value = FromHost.Described.class, name = "described"),
     @JsonSubTypes.Type(value = FromHost.Finished.class, name = "finished"),
     @JsonSubTypes.Type(value = FromHost.LogLine.class, name = "log")
 })
 public sealed interface FromHost {
+
+    /** The first message: from now on it answers each action by its deadline, also while it loads kits. */
+    record Started() implements FromHost {}
 
     /**
      * The usable kits. Sent once at the start, and again for each {@code describe}.

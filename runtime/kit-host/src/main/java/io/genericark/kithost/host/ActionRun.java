@@ -136,7 +136,10 @@ final class ActionRun implements HostContext {
                     ? call(catalogue, catalogue.find(request.kit()))
                     : catalogue.inService().perform(request, this, kit -> call(catalogue, kit));
         } catch (Throwable e) {
-            return beforeTheKit(whenThrown(e));
+            KitCall.Answer answer = whenThrown(e);
+            return answer.outcome() == Outcome.TIMED_OUT && parameters == null && KitsInService.isRepeated(request)
+                    ? KitCall.Answer.of(Outcome.NOT_LOADED, answer.reason())
+                    : beforeTheKit(answer);
         }
     }
 

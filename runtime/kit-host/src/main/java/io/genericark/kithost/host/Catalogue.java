@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
 /**
  * The kits that this process can run, by name. When a kit is not found, the disk is read again. A shipped script is loaded when it is first
  * needed, unless the node has a script or jar of that name. Thread-safe; kits are loaded on a separate thread, so that the timeout of an
- * action does not interrupt it.
+ * action does not interrupt it. An action whose script is not loaded yet does not wait for other scripts.
  */
 public final class Catalogue {
 
@@ -144,14 +144,20 @@ public final class Catalogue {
         return inService;
     }
 
+    /** Whether actions of this kit can start at once. */
+    boolean isLoaded(String name) {
+        return Adapters.isAdapted(name) || kits.containsKey(bare(name));
+    }
+
     /** Empty unless the name is that of a usable script or jar. Waits for the first load, and for one that may find the kit. */
     Optional<InstalledKit> installed(String name) throws KitException {
         if (Adapters.isAdapted(name)) {
             return Optional.empty();
         }
         String bare = bare(name);
-        if (!kits.containsKey(bare)) {
-            awaitLoad(bare);
+        Optional<InstalledKit> early = kits.containsKey(bare) ? Optional.empty() : awaitKit(bare);
+        if (early.isPresent()) {
+            return early;
         }
         return kits.containsKey(bare)
                 ? scripts.installed(bare)
@@ -261,15 +267,23 @@ public final class Catalogue {
             return adapters.find(name);
         }
         String bare = bare(name);
-        RecoveryKit kit = kits.get(bare);
-        if (kit == null) {
-            awaitLoad(bare);
-            kit = kits.get(bare);
+        while (true) {
+            RecoveryKit kit = kits.get(bare);
+            if (kit == null) {
+                kit = awaitKit(bare).flatMap(InstalledKit::kit).orElseGet(() -> kits.get(bare));
+            }
+            if (kit != null) {
+                return kit;
+            }
+            if (known.refused().stream().noneMatch(file -> file.kit().equals(bare) && file.willBeRetried())) {
+                throw unusable(name, bare);
+            }
+            try {
+                Thread.sleep(BETWEEN_LOADS);
+            } catch (InterruptedException e) {
+                throw stillLoading(bare, e);
+            }
         }
-        if (kit != null) {
-            return kit;
-        }
-        throw unusable(name, bare);
     }
 
     private KitException unusable(String name, String bare) {
@@ -296,7 +310,7 @@ public final class Catalogue {
             return adapters.describe(name);
         }
         if (known.isUnloaded(name)) {
-            awaitLoad(name);
+            awaitLoad(name, current(name));
         }
         return known.kits().stream()
                 .filter(kit -> kit.descriptor().name().equals(name))
@@ -304,18 +318,67 @@ public final class Catalogue {
                 .orElseThrow(() -> unusable(name, name));
     }
 
-    /** Also waits while the load of a shipped kit is retried, because it has timed out. */
-    private void awaitLoad(String name) throws KitException {
+    /** Returns the kit if it is loaded before the others; otherwise returns when all are loaded. */
+    private Optional<InstalledKit> awaitKit(String name) throws KitException {
+        var all = current(name);
+        if (wanted.isEmpty() && !all.isDone() && refusal(name).isEmpty()) {
+            try {
+                var early = CompletableFuture.supplyAsync(
+                        () -> loadAhead(name),
+                        work -> Thread.ofPlatform()
+                                .name("find." + name)
+                                .daemon()
+                                .start(work));
+                CompletableFuture.anyOf(early, all).get();
+                if (!all.isDone() && early.get().isPresent()) {
+                    return early.get();
+                }
+            } catch (InterruptedException e) {
+                throw stillLoading(name, e);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("cannot load kits: " + e.getCause(), e);
+            }
+        }
+        awaitLoad(name, all);
+        return Optional.empty();
+    }
+
+    /** Only a jar itself knows its kits, so all jars are loaded for one of them, and for a shipped kit that one might override. */
+    private Optional<InstalledKit> loadAhead(String name) {
         try {
-            while (current(name).get().isUnloaded(name)) {
+            if (scripts.hasEntryFor(name)) {
+                return scripts.loadAhead(name);
+            }
+            Optional<InstalledKit> inJar = jars.loadAhead(name).map(InstalledKit::ofJar);
+            return inJar.isPresent() || shipped.isEmpty() || jars.mentions(name)
+                    ? inJar
+                    : shipped.get().loadAhead(name);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /** Also waits while the load of a shipped kit is retried, because it has timed out. */
+    private void awaitLoad(String name, CompletableFuture<FromHost.Ready> first) throws KitException {
+        try {
+            for (var load = first; load.get().isUnloaded(name); load = current(name)) {
                 Thread.sleep(BETWEEN_LOADS);
             }
         } catch (InterruptedException e) {
-            throw new KitException(
-                    KitException.Kind.TRANSIENT, "the kits are still loading", "the action has not started", "", e);
+            throw stillLoading(name, e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot load kits: " + e.getCause(), e);
         }
+    }
+
+    private KitException stillLoading(String name, InterruptedException cause) {
+        return new KitException(
+                KitException.Kind.TRANSIENT,
+                "kit " + name + " is still loading",
+                refusal(name).orElse("the action has not started"),
+                "",
+                cause);
     }
 
     private String whyNot(String name) {

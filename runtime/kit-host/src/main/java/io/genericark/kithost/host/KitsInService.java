@@ -49,6 +49,9 @@ final class KitsInService {
     private static final Set<KitAction> OF_A_RUNNING_SERVICE =
             Set.of(KitAction.QUICK_CHECK, KitAction.DEEP_CHECK, KitAction.DATA_CHECK);
 
+    /** An action starts after such a load, however short its timeout. */
+    private static final long SHORT_LOAD_MILLIS = 4_000;
+
     private final Catalogue catalogue;
     private final KeptKits copies;
     private final Map<String, HeldBack> heldBack = new ConcurrentHashMap<>();
@@ -69,6 +72,12 @@ final class KitsInService {
 
     /** Throws only before a kit is called. */
     KitCall.Answer perform(ActionRequest request, KitContext ctx, Call call) throws KitException, InterruptedException {
+        if (!catalogue.isLoaded(request.kit()) && loadsTooLong(request, ctx)) {
+            return notLoaded(
+                    request,
+                    "loading kit " + request.kit() + " took most of the time for "
+                            + request.action().word());
+        }
         if (request.action() == KitAction.RESTORE) {
             return call.with(forRestore(request, ctx));
         }
@@ -81,6 +90,23 @@ final class KitsInService {
             forget(request, ctx);
         }
         return answer;
+    }
+
+    /** A kit that is called with a small part of its time would fail for no fault of the resource. */
+    private boolean loadsTooLong(ActionRequest request, KitContext ctx) throws KitException {
+        var _ = catalogue.installed(request.kit());
+        long left = ctx.timeLeft().toMillis();
+        return (request.action().isReadOnly() || isRepeated(request))
+                && request.timeoutMillis() - left > Math.max(left, SHORT_LOAD_MILLIS);
+    }
+
+    /** Whether the node orders this action again if its kit was not loaded in time. */
+    static boolean isRepeated(ActionRequest request) {
+        return request.action() == KitAction.RESTORE || request.action() == KitAction.REMOVE;
+    }
+
+    private static KitCall.Answer notLoaded(ActionRequest request, String why) {
+        return KitCall.Answer.of(isRepeated(request) ? Outcome.NOT_LOADED : Outcome.UNKNOWN, why);
     }
 
     private RecoveryKit forRestore(ActionRequest request, KitContext ctx) throws KitException, InterruptedException {

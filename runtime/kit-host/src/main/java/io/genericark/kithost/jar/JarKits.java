@@ -76,6 +76,20 @@ public final class JarKits {
         refused.forEach(refusals);
     }
 
+    /** Loads the jars unless that is done. Empty unless exactly one has this kit. */
+    public Optional<LoadedJar> loadAhead(String kit) {
+        List<FoundKit> all = new ArrayList<>();
+        load(all::add, _ -> {});
+        all.removeIf(found -> !found.kit().descriptor().name().equals(kit));
+        return all.size() == 1 ? find(kit) : Optional.empty();
+    }
+
+    /** Whether a loaded jar has this kit, or a refused one is named like it. */
+    public synchronized boolean mentions(String kit) {
+        return byKit.containsKey(kit)
+                || refused.stream().anyMatch(file -> file.kit().equals(kit));
+    }
+
     /** Empty unless a jar has this kit. Any thread. */
     public Optional<LoadedJar> find(String kit) {
         return Optional.ofNullable(byKit.get(kit));

@@ -13,11 +13,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Changed files are loaded again from a copy of the directory, while running actions continue with the previous copy. A file
  * that can no longer be loaded is refused, and its last good version stays in use. Loading that timed out is retried after
- * growing pauses.
+ * growing pauses. Entries are loaded one after the other, but an action need not wait for others than its own: see {@link #loadAhead}.
  *
  * <p>Thread-safe; blocks while files are read and scripts describe themselves.
  */
@@ -46,7 +49,7 @@ public final class ScriptKits {
     private final Predicate<Path> isWanted;
     private final Snapshots snapshots;
     private final ScriptLoader loader;
-    private final Map<String, LoadedScript> loaded = new TreeMap<>();
+    private final Map<String, LoadedScript> loaded = new ConcurrentSkipListMap<>();
     private final Children children;
     private final Map<String, InstalledKit> executables = new ConcurrentHashMap<>();
     /** Does not change during a load, which an action must not wait for. */
@@ -55,6 +58,27 @@ public final class ScriptKits {
     private volatile Optional<RefusedFile> unreadable = Optional.empty();
     private volatile TreeStamp seen = TreeStamp.NONE;
     private volatile Again again = Again.NEVER;
+
+    /** The scan in progress. Guarded, like the snapshots, by their lock. */
+    private @Nullable Scan scan;
+
+    /** One copy of the directory, from which each entry is loaded once, by the thread that needs it first. */
+    private final class Scan {
+        private final TreeStamp stamp;
+        private final Path copy;
+        private final Map<Path, FutureTask<LoadedScript>> loads = new ConcurrentHashMap<>();
+
+        Scan(TreeStamp stamp, Path copy) {
+            this.stamp = stamp;
+            this.copy = copy;
+        }
+
+        /** Running it again does nothing. */
+        FutureTask<LoadedScript> load(Path entry) {
+            return loads.computeIfAbsent(
+                    entry, _ -> new FutureTask<>(() -> rescan(entry, copy, loaded.get(name(entry)))));
+        }
+    }
 
     /** When to retry files whose loading timed out; {@code at} by {@link System#nanoTime}. */
     private record Again(long at, Duration pause) {
@@ -135,7 +159,65 @@ public final class ScriptKits {
 
     /** The script kit of this name that the last load has found, as it is now. */
     public Optional<InstalledKit> installed(String name) {
-        for (LoadedScript script : published) {
+        return installed(name, published);
+    }
+
+    /**
+     * Loads the entries that may hold this kit without waiting for the others, on threads of their own. The next {@link #load} uses the result.
+     * Only that knows which files are helpers, so it may give the kit another hash.
+     *
+     * @return empty unless exactly one entry has the kit
+     * @throws InterruptedException when the action was stopped; loading goes on
+     */
+    public Optional<InstalledKit> loadAhead(String kit) throws InterruptedException {
+        List<LoadedScript> found = new ArrayList<>();
+        try {
+            for (Path entry : entries(each -> mayHold(each, kit))) {
+                FutureTask<LoadedScript> load = currentScan().load(entry);
+                Thread.ofPlatform().name("load." + kit).daemon().start(load);
+                found.add(result(load));
+            }
+        } catch (IOException reportedByLoad) {
+            return Optional.empty();
+        }
+        found.removeIf(script -> script.kit().isEmpty());
+        return found.size() == 1 ? installed(kit, found) : Optional.empty();
+    }
+
+    /** Whether an entry is named like this kit. */
+    public boolean hasEntryFor(String kit) {
+        try {
+            return !entries(entry -> mayHold(entry, kit)).isEmpty();
+        } catch (IOException reportedByLoad) {
+            return false;
+        }
+    }
+
+    private static boolean mayHold(Path entry, String kit) {
+        return name(entry).equals(kit)
+                || name(entry).replaceFirst("\\.[^.]+$", "").equals(kit);
+    }
+
+    private Scan currentScan() throws IOException {
+        synchronized (snapshots) {
+            TreeStamp now = TreeStamp.of(directory);
+            if (scan == null || !scan.stamp.equals(now)) {
+                scan = new Scan(now, snapshots.take());
+            }
+            return scan;
+        }
+    }
+
+    private static LoadedScript result(FutureTask<LoadedScript> load) throws InterruptedException {
+        try {
+            return load.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("cannot load a script: " + e.getCause(), e);
+        }
+    }
+
+    private Optional<InstalledKit> installed(String name, List<LoadedScript> scripts) {
+        for (LoadedScript script : scripts) {
             FoundKit found = script.kit().orElse(null);
             if (found != null && found.kit().descriptor().name().equals(name)) {
                 if (!(found.kit() instanceof ExecutableKit)) {
@@ -158,15 +240,21 @@ public final class ScriptKits {
         } catch (IOException e) {
             String why = "the directory cannot be read, so its previous kits stay in use: " + e;
             unreadable = Optional.of(new RefusedFile(directory.toString(), why));
+        } catch (InterruptedException e) {
+            seen = TreeStamp.NONE; // the next load continues
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void refresh() throws IOException {
-        Path copy = snapshots.take();
-        List<Path> entries = entries();
+    private void refresh() throws IOException, InterruptedException {
+        Scan current = currentScan();
+        Path copy = current.copy;
+        List<Path> entries = entries(isWanted);
         loaded.keySet().retainAll(entries.stream().map(ScriptKits::name).toList());
         for (Path entry : entries) {
-            rescan(entry, copy);
+            FutureTask<LoadedScript> load = current.load(entry);
+            load.run();
+            loaded.put(name(entry), result(load));
         }
         for (Path entry : entries) {
             if (!isUndecided(entry)) {
@@ -174,7 +262,12 @@ public final class ScriptKits {
             }
         }
         again = loaded.values().stream().anyMatch(LoadedScript::undecided) ? again.next() : Again.NEVER;
-        snapshots.keep(loaded.values().stream().map(LoadedScript::copy).toList());
+        synchronized (snapshots) {
+            if (scan == current) {
+                scan = null;
+            }
+            snapshots.keep(loaded.values().stream().map(LoadedScript::copy).toList());
+        }
     }
 
     private boolean isUndecided(Path entry) {
@@ -216,13 +309,13 @@ public final class ScriptKits {
         return known != null && known.isHelper();
     }
 
-    private List<Path> entries() throws IOException {
+    private List<Path> entries(Predicate<Path> which) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(entry -> !name(entry).startsWith("."))
-                    .filter(isWanted)
+                    .filter(which)
                     .sorted()
                     .toList();
         }

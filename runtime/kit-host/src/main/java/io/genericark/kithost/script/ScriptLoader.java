@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the entries of a scripts directory: files of functions from a copy, executables from the original. Used by one thread at
- * a time; blocks while files are read and scripts describe themselves.
+ * Loads the entries of a scripts directory: files of functions from a copy, executables from the original. Thread-safe;
+ * blocks while files are read and scripts describe themselves.
  */
 final class ScriptLoader {
 
@@ -189,7 +189,7 @@ final class ScriptLoader {
         }
     }
 
-    private PythonContexts contexts() {
+    private synchronized PythonContexts contexts() {
         if (contexts == null) {
             contexts = new PythonContexts();
         }

@@ -118,6 +118,11 @@ public final class ShippedKits {
         return scripts.installed(name);
     }
 
+    /** See {@link ScriptKits#loadAhead}. */
+    public Optional<InstalledKit> loadAhead(String name) throws InterruptedException {
+        return scripts.loadAhead(name);
+    }
+
     private List<UnloadedKit> list(Consumer<RefusedFile> refused) {
         List<UnloadedKit> kits = new ArrayList<>();
         for (Path entry : entries(refused)) {

@@ -29,6 +29,7 @@ final class KitActions {
             case DRIFTED -> ActionResult.Outcome.DRIFTED;
             case FAILED, TRANSIENT, DENIED, BROKEN -> ActionResult.Outcome.FAILED;
             case NOT_STARTED -> ActionResult.Outcome.NOT_STARTED;
+            case NOT_LOADED -> ActionResult.Outcome.POSTPONED;
             case UNKNOWN -> ActionResult.Outcome.UNKNOWN;
             case UNANSWERED -> ActionResult.Outcome.UNANSWERED;
             case INDETERMINATE -> ActionResult.Outcome.INDETERMINATE;

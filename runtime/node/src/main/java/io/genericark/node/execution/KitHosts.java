@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * The running kit-host, its pending requests, and the standby that will replace it. A kit-host that ends by itself is replaced.
  *
  * <p>An action is sent to the kit-host only while the guard has confirmed a running lease: otherwise a node that is stopped at that moment
- * would leave something behind that nothing ends. Checks also wait until the kit-host has loaded its kits: they have short timeouts, and a
- * kit-host that starts slowly on a busy machine would be considered stuck and restarted forever. Thread-safe; nothing blocks.
+ * would leave something behind that nothing ends. Checks also wait until the kit-host has started, and briefly for its kits: they have short
+ * timeouts, and a kit-host that starts slowly on a busy machine would be considered stuck and restarted forever. Thread-safe; nothing blocks.
  */
 public final class KitHosts implements FencingAttempts.Host {
     private static final String STARTING = "starting";
@@ -64,12 +64,14 @@ public final class KitHosts implements FencingAttempts.Host {
     private @Nullable StandbyKitHost successor;
     private volatile FromHost.Ready kits = FromHost.Ready.NOTHING;
     private String state = "not started";
+    private boolean hasStarted;
     private boolean isReady;
     private boolean isHandOverPlanned;
     private long startedAt;
     private long leaseUntil;
     private long longestCallMillis;
     private long generation;
+    private final Postponements postponements = new Postponements();
     private final RestartPauses pauses = new RestartPauses();
     private final CheckDoubts doubts = new CheckDoubts(order -> inspect(
             order.tag().value(),
@@ -201,7 +203,7 @@ public final class KitHosts implements FencingAttempts.Host {
         }
         for (var waiting : pending.waiting()) {
             var order = waiting.order();
-            if (isHeldUp(order, now)) {
+            if (isHeldUp(waiting, now)) {
                 continue;
             }
             if (!window.admits(order.actionId(), waiting.millis(now), order.timeoutMillis(), now)) {
@@ -245,9 +247,13 @@ public final class KitHosts implements FencingAttempts.Host {
         handOver();
     }
 
-    private boolean isHeldUp(ActionOrder order, long now) {
+    /** A check that has waited a while goes ahead, and the kit-host then loads its kit before the others. */
+    private boolean isHeldUp(PendingRequests.Waiting waiting, long now) {
+        var order = waiting.order();
+        var goesAhead = hasStarted && waiting.millis(now) >= Math.min(FREE_WAIT_MILLIS, order.timeoutMillis() / 2);
         return order.action() == Action.QUICK_CHECK
-                && (!isLoaded(order.kit()) || (successor != null && successor.holdsUpChecks(pending, now)));
+                && (!(isLoaded(order.kit()) || goesAhead)
+                        || (successor != null && successor.holdsUpChecks(pending, now)));
     }
 
     /** A shipped kit is loaded when a resource begins to use it. */
@@ -259,15 +265,25 @@ public final class KitHosts implements FencingAttempts.Host {
     private void neverBegan(ActionOrder order) {
         var why = order.action().word() + " did not start within " + order.timeoutMillis() + " ms: the kit-host is "
                 + state;
-        var outcome =
-                order.action() == Action.RESTORE ? ActionResult.Outcome.NOT_STARTED : ActionResult.Outcome.TIMED_OUT;
-        events.accept(new NodeEvent.ActionFinished(order.actionId(), ActionResult.of(outcome, why)));
+        report(
+                order,
+                isStarting()
+                        ? ActionResult.of(ActionResult.Outcome.POSTPONED, why)
+                        : Postponements.failure(order, why));
+    }
+
+    private synchronized void report(ActionOrder order, ActionResult given) {
+        var result = postponements.limit(order, given, Boottime.nanos());
+        if (result.outcome() == ActionResult.Outcome.POSTPONED) {
+            LOG.warn("{}: {}; trying again", order.tag(), result.reason());
+        }
+        events.accept(new NodeEvent.ActionFinished(order.actionId(), result));
     }
 
     private void endWhatDoesNotStart(long now) {
-        if (kitHost != null && !isReady && now - startedAt >= LONGEST_START_NANOS) {
+        if (kitHost != null && !hasStarted && now - startedAt >= LONGEST_START_NANOS) {
             startedAt = now;
-            replace("the kit-host did not load its kits within " + LONGEST_START_NANOS / 1_000_000_000 + " s");
+            replace("the kit-host did not start within " + LONGEST_START_NANOS / 1_000_000_000 + " s");
         }
     }
 
@@ -460,6 +476,7 @@ public final class KitHosts implements FencingAttempts.Host {
             return;
         }
         state = STARTING;
+        hasStarted = false;
         isReady = false;
         startedAt = Boottime.nanos();
         var listener = new Listener();
@@ -488,6 +505,7 @@ public final class KitHosts implements FencingAttempts.Host {
     }
 
     private void use(FromHost.Ready ready) {
+        hasStarted = true;
         isReady = true;
         kits = ready;
         state = "running, " + ready.kits().size() + " kits";
@@ -504,6 +522,13 @@ public final class KitHosts implements FencingAttempts.Host {
             }
         } else if (which == kitHost) {
             use(ready);
+            handOver();
+        }
+    }
+
+    private synchronized void started(KitHostClient which) {
+        if (which == kitHost) {
+            hasStarted = true;
             handOver();
         }
     }
@@ -552,6 +577,11 @@ public final class KitHosts implements FencingAttempts.Host {
         private final CompletableFuture<KitHostClient> self = new CompletableFuture<>();
 
         @Override
+        public void onStarted() {
+            var _ = self.thenAccept(KitHosts.this::started);
+        }
+
+        @Override
         public void onReady(FromHost.Ready ready) {
             var _ = self.thenAccept(client -> KitHosts.this.ready(client, ready));
         }
@@ -566,7 +596,7 @@ public final class KitHosts implements FencingAttempts.Host {
         public void onFinished(FromHost.Finished finished) {
             pending.finished(finished).ifPresent(order -> {
                 doubts.finished(order, finished, Boottime.nanos());
-                events.accept(new NodeEvent.ActionFinished(finished.actionId(), KitActions.result(finished)));
+                report(order, KitActions.result(finished));
             });
             freePlace(finished.actionId());
             answered();
