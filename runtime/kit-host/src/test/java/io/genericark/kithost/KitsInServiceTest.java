@@ -125,7 +125,8 @@ class KitsInServiceTest {
         Files.setPosixFilePermissions(kit.resolve("quickCheck"), PosixFilePermissions.fromString("rw-r--r--"));
 
         assertThat(run(QUICK_CHECK).outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(run(RESTORE).outcome()).isEqualTo(Outcome.OK);
+        Finished restore = run(RESTORE);
+        assertThat(restore.outcome()).as(restore.reason()).isEqualTo(Outcome.OK);
         assertHeldBack("quickCheck is not executable");
     }
 

@@ -86,8 +86,7 @@ class VendorJarsTest {
         load();
         var copy = JarKits.loadCopy(directories(), directory.resolve("plugins/first.jar"), "first");
 
-        assertThat(List.of(kits.get("second"), kits.get("first"), copy))
-                .extracting(Object::toString)
+        assertThat(List.of(String.valueOf(kits.get("second")), String.valueOf(kits.get("first")), copy.toString()))
                 .containsOnly("own: true");
     }
 

@@ -166,7 +166,7 @@ public final class ScriptKits {
      * Loads the entries that may hold this kit without waiting for the others, on threads of their own. The next {@link #load} uses the result.
      * Only that knows which files are helpers, so it may give the kit another hash.
      *
-     * @return empty unless exactly one entry has the kit
+     * @return empty unless exactly one entry has the kit, and it can be used as it is
      * @throws InterruptedException when the action was stopped; loading goes on
      */
     public Optional<InstalledKit> loadAhead(String kit) throws InterruptedException {
@@ -181,7 +181,7 @@ public final class ScriptKits {
             return Optional.empty();
         }
         found.removeIf(script -> script.kit().isEmpty());
-        return found.size() == 1 ? installed(kit, found) : Optional.empty();
+        return found.size() == 1 ? installed(kit, found).filter(now -> now.kit().isPresent()) : Optional.empty();
     }
 
     /** Whether an entry is named like this kit. */
