@@ -254,7 +254,8 @@ public final class ScriptKits {
         for (Path entry : entries) {
             FutureTask<LoadedScript> load = current.load(entry);
             load.run();
-            loaded.put(name(entry), result(load));
+            // loaded ahead, it may not have known the result of the scan before
+            loaded.put(name(entry), result(load).after(loaded.get(name(entry))));
         }
         for (Path entry : entries) {
             if (!isUndecided(entry)) {
