@@ -37,7 +37,8 @@ final class CheckDoubts {
     }
 
     void finished(ActionOrder order, FromHost.Finished answer, long now) {
-        boolean isNew = order.action() == Action.RESTORE || order.action() == Action.REMOVE;
+        boolean isNew = (order.action() == Action.RESTORE || order.action() == Action.REMOVE)
+                && answer.outcome() != Outcome.NOT_LOADED;
         if (isNew && !answer.findings().isEmpty()) {
             doubts.put(order.tag(), new Doubt(order, answer.findings(), now));
         } else if (isNew || answer.outcome() == Outcome.FAILED) {
