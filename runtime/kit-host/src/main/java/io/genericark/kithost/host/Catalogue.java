@@ -175,8 +175,8 @@ public final class Catalogue {
 
     /** See {@link RouteKits}. */
     boolean mayMoveRoutes(RecoveryKit kit) {
-        return scripts.installed(kit.descriptor().name())
-                .map(InstalledKit::entry)
+        String name = kit.descriptor().name();
+        return (isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name))
                 .filter(Files::exists)
                 .map(RouteKits::mayBeOne)
                 .orElseGet(() -> RouteKits.mayBeOne(kit));
@@ -346,7 +346,7 @@ public final class Catalogue {
     /** Only a jar itself knows its kits, so all jars are loaded for one of them, and for a shipped kit that one might override. */
     private Optional<InstalledKit> loadAhead(String name) {
         try {
-            if (scripts.hasEntryFor(name)) {
+            if (scripts.entryFor(name).isPresent()) {
                 return scripts.loadAhead(name);
             }
             Optional<InstalledKit> inJar = jars.loadAhead(name).map(InstalledKit::ofJar);

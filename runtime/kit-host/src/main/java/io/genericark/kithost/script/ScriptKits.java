@@ -184,12 +184,12 @@ public final class ScriptKits {
         return found.size() == 1 ? installed(kit, found).filter(now -> now.kit().isPresent()) : Optional.empty();
     }
 
-    /** Whether an entry is named like this kit. */
-    public boolean hasEntryFor(String kit) {
+    /** An entry that is named like this kit, loaded or not. */
+    public Optional<Path> entryFor(String kit) {
         try {
-            return !entries(entry -> mayHold(entry, kit)).isEmpty();
+            return entries(entry -> mayHold(entry, kit)).stream().findFirst();
         } catch (IOException reportedByLoad) {
-            return false;
+            return Optional.empty();
         }
     }
 
