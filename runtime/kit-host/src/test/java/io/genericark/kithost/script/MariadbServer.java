@@ -48,7 +48,7 @@ final class MariadbServer {
         return home.resolve("data.ark/server.pid");
     }
 
-    private Path socket() {
+    Path socket() {
         return home.resolve("socket");
     }
 

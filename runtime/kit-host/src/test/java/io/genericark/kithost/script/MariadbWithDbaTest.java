@@ -142,6 +142,9 @@ class MariadbWithDbaTest extends MariadbReplicas {
         load.during(server(A)::inserts, () -> {});
         set.awaitFollowing(B, C);
         Position last = set.lead().position();
+        assertThat(set.lead().standbys())
+                .allMatch(standby -> standby.applied().orElseThrow()
+                        <= last.offset() - load.acknowledged().size());
         set.kill(A);
 
         assertThat(List.of(set.position(B), set.position(C))).containsOnly(last);

@@ -1,0 +1,272 @@
+"""What both forms of replication share: its settings and status, new copies, and the end of writes."""
+
+from __future__ import annotations
+
+from ark_mariadb.gtid import gtids, includes, latest, replicated_part
+from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, Answer, Server, quoted
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import Context, Finding
+
+# The mark is a switch that other members can read, and that changes nothing with GTIDs: when master.info is written.
+COMPLETE = 'rpl_semi_sync_slave_delay_master'
+
+# After its timeout MariaDB acknowledges commits that no replica has, and no value turns the timeout off.
+NEVER_MILLIS = 3153600000000  # 100 years
+
+LONG_MILLIS = 4294967295  # 49 days: the largest value of a 32-bit server
+
+WAIT_FOR_EVER = (f'set global rpl_semi_sync_master_timeout = {NEVER_MILLIS}, global rpl_semi_sync_master_wait_no_slave = ON,'
+                 ' global rpl_semi_sync_master_wait_point = AFTER_SYNC')
+
+STATUS = f'''show slave status;
+select @@read_only as read_only, @@gtid_binlog_pos as logged, @@gtid_slave_pos as applied, @@gtid_binlog_state as history,
+  @@server_id as server_id,
+  @@{COMPLETE} as caught_up, @@rpl_semi_sync_master_enabled as waits,
+  @@rpl_semi_sync_master_timeout < {LONG_MILLIS} or not @@rpl_semi_sync_master_wait_no_slave as gives_up,
+  (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_SLAVE_STATUS') as acknowledges,
+  (select variable_value from information_schema.global_status where variable_name = 'SLAVES_CONNECTED') as replicas,
+  (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_CLIENTS') as acknowledging'''
+
+CANNOT_SEND_BINLOG = '1236'
+
+# $1 is the socket of the new server; the other arguments name the primary.
+COPY = r'''
+socket=$1; shift
+mariadb-dump --no-defaults "$@" --all-databases --routines --events --hex-blob --single-transaction --master-data --gtid \
+    --flush-privileges --max-allowed-packet=1G --ignore-table=mysql.gtid_slave_pos |
+  env -u MYSQL_PWD mariadb --no-defaults --socket="$socket" --user="$(id -un)" --binary-mode --max-allowed-packet=1G \
+    --init-command='set sql_log_bin = 0'
+'''
+
+REPLICATOR = 'ark_replicator'
+WAITING = "from information_schema.processlist where state = 'Waiting for semi-sync ACK from slave'"
+COMMITTING = "'Commit', 'Writing to binlog', 'Waiting for semi-sync ACK from slave'"
+
+# Ends the sessions of clients. Those that wait for a lock go first, so that none of them gets as far as its commit.
+CLIENTS = f"""from information_schema.processlist where id <> connection_id() and command not in ('Binlog Dump', 'Daemon', 'Killed')
+  and user not in ('system user', 'event_scheduler', '{REPLICATOR}')"""
+
+END_SESSIONS = f"""delimiter //
+begin not atomic
+  declare continue handler for 1094 begin end; -- it has ended by itself
+  for client in (select id {CLIENTS} and coalesce(state, '') not in ({COMMITTING}) order by command = 'Sleep', time_ms) do
+    kill connection client.id;
+  end for;
+end//"""
+
+
+class Status:
+    """What a server says about replication. Positions are lists of GTIDs: domain-server-sequence,..."""
+
+    def __init__(self, fields: dict[str, str]) -> None:
+        self.fields = fields
+        self.writable = fields['read_only'] in ('0', 'OFF')
+        self.position = latest(f"{fields['logged']},{fields['applied']}")
+        self.history = f"{fields['history']},{self.position}"
+        self.received = fields.get('Gtid_IO_Pos', '')
+        self.source = (fields['Master_Host'], int(fields['Master_Port'])) if 'Master_Host' in fields else None
+        foreign = [gtid for gtid in fields['history'].split(',') if f"-{fields['server_id']}-" not in gtid]
+        # Without what a replica has logged by itself. After a crash, its log may be one statement ahead of gtid_slave_pos.
+        self.applied = latest(','.join([*foreign, fields['applied']])) if self.source else self.position
+        self.delay = int(fields.get('SQL_Delay', '0'))
+        self.receives = fields.get('Slave_IO_Running') == 'Yes'
+        self.applies = fields.get('Slave_SQL_Running') == 'Yes'
+        self.applies_by_gtid = self.applies and fields['Using_Gtid'] != 'No'
+        self.complete = fields['caught_up'] == '1' and (self.applies or not self.source)
+        self.acknowledges = fields['acknowledges'] == 'ON'
+        self.waits = fields['waits'] == '1'
+        self.gives_up = fields['gives_up'] == '1'  # then it does not wait for long
+        self.replicas = int(fields['replicas'])
+        self.acknowledging = int(fields['acknowledging'])
+        self.error = (fields.get('Last_SQL_Error') or fields.get('Last_IO_Error') or '')[:300]
+        self.stuck = fields.get('Last_SQL_Errno', '0') != '0' or fields.get('Last_IO_Errno') == CANNOT_SEND_BINLOG
+
+    def has(self, position: str) -> bool:
+        return includes(self.history, position)
+
+    def replicates(self, server_id: int) -> bool:
+        """For a primary, which its replicas may know by another address."""
+        return self.receives and self.applies and self.fields['Master_Server_Id'] == str(server_id)
+
+    def follows(self, place: tuple[str, int]) -> bool:
+        return self.source == place and self.receives and self.applies and self.acknowledges
+
+
+class Peer(Server):
+    """One of several servers that replicate."""
+
+    def __init__(self, ctx: Context, data: str, socket: str) -> None:
+        super().__init__(ctx, data, socket)
+        self.peer_user: str = ctx.param('replication-user')
+        self.peer_password: str = ctx.param('password') or ''
+        self.members: dict[str, tuple[str, int]] = {}
+        for entry in ctx.param('members') or []:
+            node, _, place = entry.partition('=')
+            address, _, port = place.rpartition(':')
+            if not (node and address and port.strip().isdigit()) or node.strip() in self.members:
+                raise ctx.KitError('NOT_STARTED', f"members: '{entry}' is not node=address:port of a further node")
+            self.members[node.strip()] = (address.strip(' []'), int(port))
+        if ctx.replication:
+            self.members = {node: self.members.get(node, (address, ctx.param('port')))
+                            for node, address in ctx.replication.addresses.items()}
+        if ctx.node not in self.members:
+            raise ctx.KitError('NOT_STARTED', f'members does not name {ctx.node}. Next: add {ctx.node}=ADDRESS:PORT to it')
+        self.others = [node for node in self.members if node != ctx.node]
+        self.silent: dict[str, str] = {}  # why a member gave no status
+        self.second_id = f'{self.own}/second-server-id'
+        self.was_primary = f'{self.data}/ark-was-primary'  # then it is complete; contains ON if its commits waited for a replica
+
+    def server_id(self) -> int:
+        return int.from_bytes(self.ctx.node.encode(), 'big') % 2147483629 * 2 + (2 if self.ctx.exists(self.second_id) else 1)
+
+    def change_server_id(self) -> None:
+        """Before commits are rolled back: the new primary may have some of them, and a replica skips commits with its own id."""
+        if self.ctx.exists(self.second_id):
+            self.delete(self.second_id)
+        else:
+            self.write(self.second_id)
+
+    def options(self) -> list[str]:
+        return [f'--port={self.members[self.ctx.node][1]}', f'--server-id={self.server_id()}', '--read-only', '--skip-slave-start',
+                '--log-bin=ark-bin', '--relay-log=ark-relay', '--log-slave-updates', '--binlog-format=ROW',
+                '--gtid-strict-mode', '--sync-binlog=1', '--innodb-flush-log-at-trx-commit=1', '--event-scheduler=OFF',
+                '--slave-net-timeout=10', '--rpl-semi-sync-master-enabled=OFF', '--rpl-semi-sync-master-wait-no-slave=ON',
+                '--rpl-semi-sync-master-wait-point=AFTER_SYNC', f'--rpl-semi-sync-master-timeout={NEVER_MILLIS}',
+                '--rpl-semi-sync-slave-enabled=OFF', '--rpl-semi-sync-slave-kill-conn-timeout=1',
+                f'--{COMPLETE}=OFF', f'--init-slave=set global {COMPLETE} = OFF']
+
+    def account(self, node: str) -> list[str]:
+        address, port = self.members[node]
+        return ['--protocol=tcp', f'--host={address}', f'--port={port}', f'--user={self.peer_user}']
+
+    def password(self) -> dict[str, str]:
+        return {'MYSQL_PWD': self.peer_password}
+
+    def status_query(self) -> str:
+        return STATUS
+
+    def status(self) -> Status:
+        answer = self.ask(self.status_query())
+        if not answer.ok:
+            raise self.ctx.KitError('BROKEN', f'cannot read the state of replication: {answer.error}. Next: read {self.log}')
+        return Status(answer.fields)
+
+    def ask_node(self, node: str, sql: str) -> Answer:
+        return self.client([*self.account(node), '--connect-timeout=2'], sql, 4000, self.password())
+
+    def status_of(self, node: str) -> Status | None:
+        answer = self.ask_node(node, STATUS)
+        if not answer.ok:
+            self.silent[node] = answer.error
+        return Status(answer.fields) if answer.ok else None
+
+    def replicate_from(self, node: str, acknowledge: str = 'ON', skip: str = '') -> None:
+        """Replication must be stopped. This discards the relay log. `skip` is the position of that node in the local domains."""
+        address, port = self.members[node]
+        start = ','.join(filter(None, [replicated_part(self.status().position), skip]))
+        self.ctx.gate()
+        self.delete(self.was_primary)
+        self.change(f'replicate from {node}', f'''
+            set global {COMPLETE} = OFF, global rpl_semi_sync_slave_enabled = {acknowledge}, global rpl_semi_sync_master_enabled = OFF;
+            set global gtid_strict_mode = OFF; set global gtid_slave_pos = {quoted(start)}; set global gtid_strict_mode = ON;
+            change master to master_host = {quoted(address)}, master_port = {port}, master_use_gtid = slave_pos,
+              master_user = {quoted(self.peer_user)}, master_password = {quoted(self.peer_password)}, master_connect_retry = 1;
+            start slave''')
+
+    def install(self) -> Server:
+        """A new data directory next to the present one. It has its own tmpdir, because a server deletes temporary tables at its start."""
+        new = self.staging()
+        new.let_go()
+        self.make_own_directory()
+        new.discard()
+        self.delete(new.data)
+        self.must(f'create {new.data}', self.ctx.exec(
+            ['mariadb-install-db', self.defaults, f'--datadir={new.data}', f'--auth-root-socket-user={self.user}',
+             '--skip-test-db', '--skip-log-bin', f'--tmpdir={self.own}'], user=self.user, cwd='/'))
+        return new
+
+    def copy(self, node: str, its: Status) -> None:
+        """Loads a dump of the primary into a new directory, which replaces the data only when it is complete."""
+        self.ctx.log.warn(f'copying {node} into {self.data}')
+        self.ctx.gate()
+        if self.alive():
+            self.end_writes()
+        self.stop()
+        new = self.install()
+        try:
+            new.start([*self.options(), '--skip-networking', '--max-allowed-packet=1G', f'--tmpdir={self.own}'], shared=False)
+            self.must(f'copy {node}', self.ctx.exec(['bash', '-o', 'pipefail', '-c', COPY, 'ark-copy', new.socket,
+                                                     *self.account(node)], user=self.user, cwd='/', env=self.password()))
+            position = new.ask('select @@gtid_slave_pos as position').fields.get('position')
+            if not position:
+                raise self.ctx.KitError('BROKEN', f'the copy of {node} has no GTID position. Next: read {new.log}')
+            earlier = [f'{origin}-{number}' for origin, number in gtids(its.history).items() if origin not in gtids(position)]
+            new.change('set the position of the copy', 'reset slave all; reset master; set global gtid_binlog_state = '
+                       + quoted(replicated_part(','.join([*earlier, position]))))
+        finally:
+            new.stop()
+        self.move_in(new)
+
+    def move_in(self, new: Server) -> None:
+        self.must(f'flush {new.data}', self.as_user('sync', '-f', new.data))
+        self.ctx.gate()
+        if self.initialised():
+            old = f'{self.own}/replaced'
+            self.delete(old)
+            self.must(f'move {self.data} to {old}', self.in_parent('mv', '-T', self.data, old))
+        self.must(f'move {new.data} to {self.data}', self.in_parent('mv', '-T', new.data, self.data))
+        self.must(f'flush {self.data}', self.as_user('sync', '-f', self.data))
+
+    def end_writes(self) -> bool:
+        """Makes the server read-only, and ends the sessions that prevent it. False if the server had to be killed.
+
+        A shutdown or a KILL would complete the commits that wait for a replica. So those end with the server, unacknowledged.
+        """
+        began = self.ctx.time_left()
+        while True:
+            answer = self.ask('set lock_wait_timeout = 1; set global read_only = ON', HUNG_MILLIS)
+            if answer.ok:
+                return True
+            waited = began - self.ctx.time_left()
+            if answer.code != LOCK_WAIT_TIMEOUT:
+                why = f'it could not be made read-only ({answer.error})'
+            elif self.disk_is_full():
+                why = f'the disk of {self.data} is full'
+            elif waited > self.ctx.param('grace') or self.ctx.time_left() < 20000:
+                why = 'its writes did not end in time'
+            elif self.ask(f'select count(*) as commits {WAITING} and time_ms > 500').fields.get('commits') == '0':
+                self.end_sessions('to stop the primary')
+                continue
+            elif waited > 10000:
+                why = 'commits were waiting for a replica'
+            else:
+                continue
+            self.kill(why)
+            return False
+
+    def end_sessions(self, purpose: str) -> None:
+        """Names the oldest statement by its first word only, because the rest may be confidential."""
+        oldest = self.ask(f"""select id, user, time, upper(regexp_substr(info, '[[:alpha:]]+')) as verb {CLIENTS} and info is not null
+                              and time >= 1 order by time_ms desc limit 1""").fields
+        ended = self.ask(END_SESSIONS, HUNG_MILLIS)
+        if not ended.ok:
+            self.ctx.log.warn(f'cannot end the sessions of clients {purpose}: {ended.error}')
+        elif oldest:
+            self.report(f"the sessions of clients were ended {purpose}; session {oldest['id']} of {oldest['user']} had been"
+                        f" running {oldest['verb']} for {oldest['time']} s")
+        else:
+            self.ctx.log.info(f'the sessions of clients were ended {purpose}')
+
+    def may_accept_writes(self) -> bool:
+        """Asks the server, because the files that mark a primary may have been deleted."""
+        if not self.alive():
+            return False
+        return not self.initialised() or self.ask('select @@read_only + 0 as read_only').fields.get('read_only') == '0'
+
+    def standby_check(self) -> list[Finding]:
+        """A replica belongs on a standby, and a second primary does not."""
+        if not self.alive():
+            return self.stray('a MariaDB that ark did not start runs')
+        return self.stray('MariaDB accepts writes') if self.status().writable else []

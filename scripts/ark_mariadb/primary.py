@@ -1,0 +1,154 @@
+"""The policy replication: promotion, checks and shutdown."""
+
+from __future__ import annotations
+
+from ark_database.common import health, healthy
+from ark_mariadb.divergence import Divergence
+from ark_mariadb.gtid import transactions
+from ark_mariadb.peer import REPLICATOR, WAITING, WAIT_FOR_EVER, Status
+from ark_mariadb.replicated import Replicated
+from ark_mariadb.server import NO_SUCH_QUERY, NO_SUCH_TABLE, quoted
+from ark_mariadb.terms import CREATE_TERMS, TERMS, Term
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import HealthWords, PrimaryStatus
+
+CAUGHT_UP_TRANSACTIONS = 1000
+
+
+class Primary(Replicated):
+    """Its first write records its term."""
+
+    def restore(self) -> None:
+        if self.refusal():
+            raise self.ctx.KitError('DENIED', self.refusal())
+        self.begin()
+        if self.may_accept_writes():
+            own = self.own_term()
+            if own and own.term == self.cluster.term:
+                if self.cluster.acknowledgers.count:
+                    self.wait_for_replicas()
+                return
+            self.stop_primary()
+        if self.cluster.create and not self.initialised():
+            self.ctx.log.info(f'no node has data: creating a database in {self.data}')
+            self.move_in(self.install())
+        if not self.initialised():
+            raise self.ctx.KitError('DENIED', f'{self.data} holds no MariaDB data. Is its disk mounted?')
+        self.run()
+        Divergence(self).refuse()
+        mine, floor = self.applied_position(), self.cluster.floor
+        if floor and (mine['identity'] != floor.identity or mine['epoch'] < floor.epoch or mine['offset'] < floor.offset):
+            raise self.ctx.KitError('DENIED', f'{self.data} has changed since it was chosen, and lacks acknowledged writes')
+        self.promote()
+
+    def promote(self) -> None:
+        """The term is written without waiting, because replicas connect only later."""
+        self.change('leave the local domain', 'set global gtid_domain_id = 0')
+        self.end_sessions('to promote this replica')  # each keeps the domain that it began with, and may hold a backup's lock
+        self.change('end replication', f'kill user {REPLICATOR}; reset slave all; set global rpl_semi_sync_master_enabled = OFF')
+        self.admit_peers()
+        self.delete(self.source_file)
+        self.record_term()
+        if self.cluster.acknowledgers.count:
+            self.wait_for_replicas()
+        self.change('accept writes', 'set global read_only = OFF')
+
+    def record_term(self) -> Term:
+        last = self.last_term()
+        if not last.number or last.term != self.cluster.term:
+            if self.ask(f'select 1 from {TERMS} limit 0').code == NO_SUCH_TABLE:
+                self.change(f'create {TERMS}', CREATE_TERMS)
+            self.change('record the term', f'insert into {TERMS} values ({last.number + 1}, {self.cluster.term},'
+                                           f' {quoted(last.identity)}, {quoted(self.status().position)})')
+            last = self.last_term()
+        self.write(self.term_file, str(last))
+        return last
+
+    def wait_for_replicas(self) -> None:
+        self.change('make commits wait for a replica', f'''{WAIT_FOR_EVER};
+            set global sync_binlog = 1, global innodb_flush_log_at_trx_commit = 1; set global rpl_semi_sync_master_enabled = ON''')
+
+    def remove(self) -> None:
+        if self.ctx.exists(self.term_file) or self.may_accept_writes():
+            self.stop_primary()
+
+    def recover(self) -> None:
+        if not self.initialised():
+            raise self.ctx.KitError('BROKEN', f'the data in {self.data} is gone')
+        self.begin()
+        answer = self.ask(self.status_query())
+        if answer.ok and answer.fields['managed'] != '1':
+            self.stop()
+            self.run()
+            self.promote()
+            return
+        own = self.own_term()
+        if not own or own.term != self.cluster.term:
+            raise self.ctx.KitError('BROKEN', 'the server here is a replica')
+        # The count may have risen since this action began; lead turns the waiting off.
+        self.run('--gtid-domain-id=0', '--rpl-semi-sync-master-enabled=ON')
+        self.change('accept writes', 'set global read_only = OFF')
+
+    def quick_check(self) -> HealthWords:
+        fields, verdict = self.examine(self.status_query())
+        if verdict:
+            return verdict
+        if fields['managed'] != '1':
+            return health('drifted', 'MariaDB was started without replication, and needs a restart')
+        if self.disk_is_full():
+            return health('failed', f'the disk of {self.data} is full')
+        return healthy() if Status(fields).writable else health('failed', 'the primary is read-only')
+
+    def lead(self) -> PrimaryStatus:
+        mine, told = self.status(), self.cluster.acknowledgers
+        if not mine.writable or mine.fields['managed'] != '1':
+            raise self.ctx.KitError('TRANSIENT', 'the server here is not running as a primary')
+        # If it has to be switched on, earlier commits may not have waited. The cluster learns that from a count of 0.
+        waits = bool(told.count) and mine.waits and not mine.gives_up and mine.fields['protects'] == '1'
+        if told.count and not waits:
+            self.wait_for_replicas()
+        elif not told.count and mine.waits:
+            self.change('let commits go on alone', 'set global rpl_semi_sync_master_enabled = OFF')
+        if self.refusal():
+            raise self.ctx.KitError('DENIED', self.refusal())
+        if mine.fields['admits'] != '1':
+            self.admit_peers()
+        own = self.own_term()
+        if not own or own.term != self.cluster.term:  # the policy was set while it ran
+            if mine.fields['stalled'] != '0':
+                raise self.ctx.KitError('TRANSIENT', 'commits wait for a replica, so the term cannot be recorded yet')
+            self.begin()
+            own = self.record_term()
+        replicas = self.replicas()
+        if told.count and mine.fields['stalled'] != '0':
+            self.release(mine, replicas)
+        position = own.at(mine.position)
+        offsets = {node: own.at(its.received)['offset'] for node, its in replicas.items()}
+        return {
+            'position': position,
+            'unit': 'transactions',
+            'acknowledgers': {'nodes': sorted({*self.others, *(self.registered() if mine.replicas > len(replicas) else [])}),
+                              'count': int(waits)},
+            'standbys': [{'node': node, 'offset': offset, 'caught_up': position['offset'] - offset <= CAUGHT_UP_TRANSACTIONS,
+                          'applied': min(offset, own.at(replicas[node].applied)['offset'])}
+                         for node, offset in offsets.items()],
+        }
+
+    def registered(self) -> list[str]:
+        """The nodes that are connected, also those that the resource is no longer extended to."""
+        answer = self.ask('show slave hosts')
+        if not answer.ok:
+            raise self.ctx.KitError('TRANSIENT', f'cannot list the replicas: {answer.error}')
+        return [row[1][4:] for row in answer.rows if row[1].startswith('ark:')]
+
+    def release(self, mine: Status, replicas: dict[str, Status]) -> None:
+        """Ends the wait of a commit that an acknowledging replica has on its disk. The commit succeeds."""
+        stalled, logged = mine.fields['stalled'], self.status().position  # read after that commit was seen waiting
+        if any(its.acknowledges and transactions(its.received) >= transactions(logged) for its in replicas.values()):
+            self.ctx.gate()
+            if self.ask(f'select query_id {WAITING} and query_id = {stalled}').rows:
+                answer = self.ask(f'kill query id {stalled}')
+                if not answer.ok and answer.code != NO_SUCH_QUERY:
+                    raise self.ctx.KitError('TRANSIENT', f'cannot release a commit whose acknowledgement was lost: {answer.error}')

@@ -1,0 +1,83 @@
+"""Reads and applies the relay log, which MariaDB discards whenever replication is started."""
+
+from __future__ import annotations
+
+from ark_mariadb.gtid import includes
+from ark_mariadb.peer import Status
+from ark_mariadb.server import quoted
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark_mariadb.replicated import Replicated
+
+# $1 is the socket and $2 the applied position; the input shows the events of all relay logs. If these have whole transactions beyond
+# that position, it prints the file and offset of the first, and the position after the last. A crash may have cut off a file's last event.
+UNAPPLIED = r'''
+errors=$(mktemp -p /tmp) || exit 1
+trap 'rm -f "$errors"' EXIT
+mariadb --no-defaults --socket="$1" --user="$(id -un)" --batch --skip-column-names --quick --force \
+    --skip-print-query-on-error 2> "$errors" | awk -F '\t' -v applied="$2" '
+  BEGIN { for (i = split(applied, list, ","); i > 0; i--) { split(list[i], id, "-"); have[id[1]] = id[3] + 0 } }
+  $3 == "Gtid" && match($6, /GTID [0-9]+-[0-9]+-[0-9]+/) {
+    single = RSTART == 1; gtid = substr($6, RSTART + 5, RLENGTH - 5); split(gtid, id, "-")
+    open = id[3] + 0 > have[id[1]]
+    if (open && !first) first = $1 " " $2
+  }
+  open && ($3 == "Xid" || $3 == "XA_prepare" || ($3 ~ /^Query/ && (single || $6 == "COMMIT" || $6 == "ROLLBACK"))) {
+    last[id[1]] = gtid; open = 0
+  }
+  END { for (domain in last) end = end "," last[domain]; if (end) print first, substr(end, 2) }'
+[[ ${PIPESTATUS[*]} == [01]' 0' ]] || exit 1
+! grep -v 'Wrong offset or I/O error' "$errors" >&2
+'''
+
+
+class RelayLog:
+    """What a replica has received and acknowledged, and may not have applied."""
+
+    def __init__(self, server: Replicated) -> None:
+        self.server = server
+        self.ctx = server.ctx
+
+    def apply(self, *, urgent: bool) -> Status:
+        """Ends with replication stopped. If it is urgent, no client may hold it up."""
+        if self.server.status().source:
+            self.server.change('stop receiving', 'stop slave io_thread')
+            mine = self.server.status()
+            if mine.delay or not (mine.applies_by_gtid and self.await_applied(mine.received, urgent)):
+                self.replay(urgent)
+            self.server.change('stop replication', 'stop slave' + (f'; change master to master_delay = {mine.delay}' if mine.delay else ''))
+        return self.server.status()
+
+    def await_applied(self, position: str, urgent: bool) -> bool:
+        applied, since = '', self.ctx.time_left()
+        while True:
+            mine = self.server.status()
+            if includes(mine.applied, position) or not mine.applies:
+                return includes(mine.applied, position)
+            if mine.applied != applied:
+                applied, since = mine.applied, self.ctx.time_left()
+            elif urgent and since - self.ctx.time_left() > 1000:
+                self.server.end_sessions(f'to apply the relay log from {applied} to {position}')
+                since = self.ctx.time_left()
+            self.ctx.sleep(50)
+
+    def unapplied(self) -> list[str]:
+        """Stops replication. The file and offset at which the relay log goes on, and the position at its end; empty if all is applied."""
+        self.server.change('stop replication', 'stop slave')
+        files = self.server.log_files('ark-relay.index')
+        found = self.server.as_user('bash', '-c', UNAPPLIED, 'bash', self.server.socket, self.server.status().applied,
+                                    text=''.join(f'show relaylog events in {quoted(file)};\n' for file in files))
+        return self.server.must('read the relay log', found).split() or ['', '', '']
+
+    def replay(self, urgent: bool) -> None:
+        """Applies a relay log after a restart or an error, or without its delay. MariaDB keeps it only if it is addressed by file and offset."""
+        if urgent and self.server.status().applies:
+            self.server.end_sessions('to stop replication')
+        file, offset, end = self.unapplied()
+        if not end:
+            return
+        self.server.change('apply the relay log', f'change master to master_use_gtid = no, master_delay = 0, relay_log_file = {quoted(file)},'
+                                                  f' relay_log_pos = {int(offset)}; start slave sql_thread')
+        if not self.await_applied(end, urgent):
+            raise self.server.rebuild_needed(f'cannot apply the transactions that this copy has received: {self.server.status().error}')

@@ -1,0 +1,149 @@
+"""The policy replication: following the primary."""
+
+from __future__ import annotations
+
+from ark_mariadb.divergence import Divergence
+from ark_mariadb.gtid import local_part, replicated_part, transactions
+from ark_mariadb.peer import Status
+from ark_mariadb.relay_log import RelayLog
+from ark_mariadb.replicated import Replicated
+from ark_mariadb.terms import LAST_TERM, TERMS, Term
+
+# Saves the transactions after the position $2 from the binary log in $1 to the directory $3, and prints their number.
+# Crash recovery undoes only the last few, so two files are enough. A log that cannot be read is copied.
+KEEP = r'''
+if [ ! -d "$3" ]; then
+  cd "$1"; files=$(tail -n 2 ark-bin.index)
+  rm -rf "$3.new"; mkdir -m 700 "$3.new"
+  mariadb-binlog --no-defaults --verbose --skip-gtid-strict-mode --start-position="$2" $files > "$3.new/transactions.sql" ||
+    cp $files "$3.new"
+  sync -f "$3.new"; mv -T "$3.new" "$3"
+fi
+grep -c 'SET @@session.gtid_seq_no=' "$3/transactions.sql" || [ "$(ls "$3")" != transactions.sql ] || rm -r "$3"
+'''
+
+
+class Replica(Replicated):
+    """Connects only when it has nothing that the primary lacks."""
+
+    def follow(self) -> None:
+        primary, told = self.ctx.owner, self.cluster.acknowledgers
+        if not primary or primary not in self.others:
+            raise self.ctx.KitError('TRANSIENT', 'there is no primary to follow')
+        acknowledges = not told.count or self.ctx.node in told.nodes
+        self.begin()
+        if not self.cluster.rebuild and self.initialised():
+            self.join(primary, acknowledges)
+            return
+        self.copy(primary, self.primary_status(primary))
+        try:
+            self.join(primary, acknowledges)
+        except self.ctx.KitError as error:  # a failure would repeat the rebuild, and that would delete the replaced data
+            self.ctx.warn(str(error))
+
+    def join(self, primary: str, acknowledges: bool) -> None:
+        if self.is_set_up(primary, acknowledges):
+            Divergence(self).refuse()
+        else:
+            its = self.prepare(primary)
+            self.admit_peers()
+            self.delete(self.source_file)
+            self.change('sync the relay log', 'set global sync_relay_log = 1, global sync_relay_log_info = 1')
+            self.replicate_from(primary, 'ON' if acknowledges else 'OFF', skip=local_part(its.position))
+        self.await_connection(primary)
+        if not self.ctx.exists(self.source_file):
+            self.note_source(primary)
+
+    def note_source(self, primary: str) -> None:
+        """A primary that got the policy while it ran may not have recorded its term yet; the next call tries again."""
+        rows = self.ask_node(primary, LAST_TERM).rows
+        if rows and Term(*rows[0]).term == self.cluster.term:
+            self.write(self.source_file, str(Term(*rows[0])))
+
+    def is_set_up(self, primary: str, acknowledges: bool) -> bool:
+        """Such a replica reconnects by itself."""
+        answer = self.ask(self.status_query()) if self.alive() else None
+        if not answer or not answer.ok:
+            return False
+        mine = Status(answer.fields)
+        return (mine.source == self.members[primary] and mine.applies and mine.fields['Slave_IO_Running'] != 'No' and not mine.writable
+                and mine.acknowledges == acknowledges and mine.fields['admits'] == mine.fields['replica_settings'] == '1')
+
+    def await_connection(self, primary: str) -> None:
+        deadline = self.ctx.time_left() - 5000
+        while True:
+            mine = self.status()
+            if mine.stuck:
+                self.change('stop receiving', 'stop slave io_thread')
+                raise self.rebuild_needed(f'it cannot follow {primary}: {mine.error}')
+            if mine.receives and mine.applies and mine.fields['Master_Log_File']:  # the primary has accepted its position
+                return
+            if self.ctx.time_left() < deadline:
+                raise self.unreachable(primary, mine.error or 'no connection')
+            self.ctx.sleep(50)
+
+    def unreachable(self, primary: str, error: str) -> Exception:
+        address, port = self.members[primary]
+        return self.ctx.KitError('TRANSIENT', f'cannot reach the primary on {primary}: {error}. Next: check that {address} lets'
+                                              f' port {port} in, and bind-address there')
+
+    def primary_status(self, primary: str) -> Status:
+        its = self.status_of(primary)
+        if not its or not its.writable:
+            raise self.unreachable(primary, self.silent.get(primary, 'it is read-only'))
+        return its
+
+    def term_on(self, primary: str, number: int) -> Term | None:
+        answer = self.ask_node(primary, f'select number, term, identity, position from {TERMS} where number = {number}')
+        if not answer.ok:
+            raise self.unreachable(primary, answer.error)
+        return Term(*answer.rows[0]) if answer.rows else None
+
+    def fork(self, primary: str, term: Term) -> str:
+        """The position at which the next primary took over from that of this term; empty if none has."""
+        successor = self.term_on(primary, term.number + 1)
+        return successor.start if successor else ''
+
+    def prepare(self, primary: str) -> Status:
+        """Leaves a running server that does not replicate, and has nothing that the primary lacks. Returns the primary's status."""
+        own = self.own_term()
+        if own and self.may_accept_writes():
+            self.stop_primary()
+        if own and not self.signal('0'):
+            self.roll_back(primary, own)
+        self.delete(self.term_file)
+        self.run()
+        if self.status().fields['managed'] != '1':
+            self.stop()
+            self.run()
+        self.change('stop receiving', f'set global read_only = ON, global gtid_domain_id = {self.local_domain()}; stop slave io_thread')
+        Divergence(self).refuse()
+        if self.status().source == self.members[primary]:
+            RelayLog(self).apply(urgent=False)
+        else:  # the floor covers what it has acknowledged to an earlier primary
+            self.change('stop replication', 'stop slave')
+        mine, term, its, floor = self.status(), self.last_term(), self.primary_status(primary), self.cluster.floor
+        if not transactions(mine.position) or (term.number and floor and term.identity != floor.identity):
+            raise self.rebuild_needed(f'{self.data} holds another database')
+        fork = self.fork(primary, term) if term.number else ''
+        # A primary that was restored from a backup uses the same GTIDs for other transactions, but in another term.
+        has_term = not term.number or str(self.term_on(primary, term.number)) == str(term)
+        if not has_term or not its.has(mine.position) or (fork and transactions(mine.position) > transactions(fork)):
+            raise self.rebuild_needed(f'this copy has transactions that {primary} lacks: it is at {replicated_part(mine.position)}, and'
+                                      f' {primary} went on from {replicated_part(fork or its.position)}')
+        Divergence(self).refuse(its)
+        return its
+
+    def roll_back(self, primary: str, own: Term) -> None:
+        """Starts a former primary so that crash recovery undoes its unfinished commits. The new primary has the acknowledged ones."""
+        fork, kept = self.fork(primary, own), f'{self.own}/discarded-{own.term}'
+        if not fork:
+            return
+        self.ctx.gate()
+        saved = self.as_user('sh', '-ec', KEEP, 'sh', self.data, fork, kept)
+        self.must(f'save the last transactions in {kept}', saved)
+        self.delete(self.term_file)  # the binary log no longer tells its position
+        self.change_server_id()
+        self.run('--init-rpl-role=SLAVE', '--rpl-semi-sync-slave-enabled=ON')  # releases of 10.11 differ in which one counts
+        if self.ctx.exists(kept):
+            self.report(f'this former primary had transactions that {primary} lacks: {saved.stdout.strip()} of them are kept in {kept}')

@@ -1,0 +1,182 @@
+"""The policy replication: what every node does, and the position of its copy."""
+
+from __future__ import annotations
+
+from ark_mariadb.gtid import LARGEST_ID, latest, transactions
+from ark_mariadb.peer import REPLICATOR, STATUS, WAITING, Peer, Status
+from ark_mariadb.relay_log import RelayLog
+from ark_mariadb.server import HUNG_MILLIS, NO_SUCH_TABLE, quoted
+from ark_mariadb.terms import LAST_TERM, TERMS, Term
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from typing import Literal
+    from ark import Context, CopyPosition, Finding, Replication
+
+REPLICATOR_RIGHTS = 'select, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor'
+
+# Prints the GTID position at the end of the binary log in $1, unless that ends with something else than an InnoDB commit.
+END_OF_BINLOG = r'''
+cd "$1"; file=$(tail -n 1 ark-bin.index); sync "$file"
+mariadb-binlog --no-defaults --base64-output=decode-rows --skip-annotate-row-events "$file" | awk -F '\t' '
+  function note(text) {
+    for (; match(text, /[0-9]+-[0-9]+-[0-9]+/); text = substr(text, RSTART + RLENGTH)) {
+      split(substr(text, RSTART, RLENGTH), id, "-"); last[id[1] "-" id[2]] = id[3]
+    }
+  }
+  listing { note($0); listing = $0 !~ /\]/; next }
+  $1 !~ /^#[0-9]+ +[0-9:]+ server id [0-9]+ +end_log_pos / { next }
+  $2 ~ /^Gtid list / { note($2); listing = $2 !~ /\]/; whole = 1 }
+  $2 ~ /^GTID / { note($2); whole = 0 }
+  $2 ~ /^Xid = / { whole = 1 }
+  END { for (origin in last) if (whole) printf "%s-%s,", origin, last[origin] }'
+'''
+
+
+class Replicated(Peer):
+    """One resource for all servers. A copy's position is the last term in its data and the number of its transactions.
+
+    What MariaDB's semi-synchronous replication leaves to this class:
+
+    - A replica acknowledges a commit that is only in its relay log, and starting replication discards that log. So the log is
+      synced, counts for the position, and is applied before a promotion or before replication is started again.
+    - A statement on a replica, such as FLUSH PRIVILEGES, would take the number of the primary's next transaction. So each replica
+      logs its own statements in a local domain, which is not replicated. If one of them has changed data, the copy has diverged.
+    - The primary accepts the acknowledgement of any replica. So the password changes with the term, and a replica connects only
+      after `follow` has told it whether to acknowledge.
+    - An acknowledgement that is lost is not repeated, and blocks all commits. `lead` releases them.
+    - Crash recovery either completes the commits that were waiting, or rolls them back together with some acknowledged ones. So a
+      former primary stays stopped until it is known to be the next primary or a replica.
+    """
+
+    def __init__(self, ctx: Context, cluster: Replication) -> None:
+        super().__init__(ctx, ctx.param('data-directory'), ctx.param('socket'))
+        self.cluster = cluster
+        self.peer_user = REPLICATOR
+        self.peer_password = f'{cluster.secret}-{cluster.term}'
+        self.source_file = f'{self.data}/ark-source'  # the row of TERMS of the primary that fills the relay log
+
+    def local_domain(self) -> int:
+        return LARGEST_ID - self.server_id()
+
+    def options(self) -> list[str]:
+        """The logs are small, because a position may be read from them."""
+        return [*super().options(), '--sync-relay-log=1', '--sync-relay-log-info=1', '--sync-master-info=1', '--relay-log-recovery=OFF',
+                '--relay-log-purge=ON', '--max-relay-log-size=16M', '--max-binlog-size=128M', f'--report-host=ark:{self.ctx.node}',
+                f'--gtid-domain-id={self.local_domain()}']
+
+    def status_query(self) -> str:
+        return f'''{STATUS}, @@log_bin and @@server_id = {self.server_id()} as managed,
+          @@sync_relay_log = 1 and @@gtid_strict_mode and @@global.gtid_domain_id = {self.local_domain()} as replica_settings,
+          @@sync_binlog = 1 and @@innodb_flush_log_at_trx_commit in (1, 3) and @@rpl_semi_sync_master_wait_point = 'AFTER_SYNC' and
+            (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_STATUS') = 'ON'
+            as protects,
+          (select count(*) from mysql.global_priv where user = '{REPLICATOR}' and json_value(priv, '$.access') > 0
+            and json_value(priv, '$.authentication_string') = password({quoted(self.peer_password)})) as admits,
+          (select count(*) {WAITING}) as waiting, (select coalesce(max(query_id), 0) {WAITING} and time >= 2) as stalled'''
+
+    def begin(self) -> None:
+        """Takes the server over from a member resource, if there is one."""
+        self.let_go()
+        if not self.ctx.exists(self.replicated):
+            self.make_own_directory()
+            self.write(self.replicated)
+
+    def run(self, *options: str) -> None:
+        """Starts the server read-only, unless it runs. A server in crash recovery refuses connections, and does not hang."""
+        if self.alive() and self.ask('select 1', HUNG_MILLIS).timed_out:
+            self.ctx.gate()
+            self.kill(f'it did not answer for {HUNG_MILLIS // 1000} s')
+        self.start([*self.options(), *options], shared=True)
+
+    def admit_peers(self) -> None:
+        """Each server sets the password by itself, so that a replica that lags can be asked, too."""
+        self.change(f'set up the account {REPLICATOR}', f'''set sql_log_bin = 0;
+            create or replace user {REPLICATOR} identified by {quoted(self.peer_password)};
+            grant {REPLICATOR_RIGHTS} on *.* to {REPLICATOR}''')
+
+    def last_term(self) -> Term:
+        answer = self.ask(LAST_TERM)
+        if answer.rows:
+            return Term(*answer.rows[0])
+        if not answer.ok and answer.code != NO_SUCH_TABLE:
+            raise self.ctx.KitError('BROKEN', f'cannot read {TERMS}: {answer.error}. Next: read {self.log}')
+        if not self.ctx.exists(self.identity_file):
+            self.write(self.identity_file, self.ctx.read_file('/proc/sys/kernel/random/uuid') or '')
+        return Term('0', '0', self.read(self.identity_file).strip())
+
+    def own_term(self) -> Term | None:
+        """Of a primary, or of a former primary that has not been a replica since."""
+        return self.read_term(self.term_file)
+
+    def read_term(self, path: str) -> Term | None:
+        words = self.read(path).split()
+        return Term(*words) if len(words) in (3, 4) else None
+
+    def rebuild_needed(self, why: str) -> Exception:
+        return self.ctx.KitError('BROKEN', f'{why}. Next, to replace this copy and keep its data in {self.own}/replaced:'
+                                           f' ark data rebuild {self.ctx.tag} {self.ctx.node}')
+
+    def refusal(self) -> str:
+        if self.cluster.acknowledgers.count <= 1:
+            return ''
+        return f'MariaDB cannot wait for more than one replica. Next: ark resource set {self.ctx.tag} --policy synchronous-copies=1'
+
+    def preflight(self) -> list[Finding]:
+        return [{'severity': 'error', 'what': self.refusal()}] if self.refusal() else super().preflight()
+
+    def position(self) -> CopyPosition | Literal['empty']:
+        self.begin()
+        if self.may_accept_writes():
+            self.stop_primary()
+        if not self.initialised():
+            return 'empty'
+        own = self.own_term()
+        if own and not self.signal('0'):
+            end = self.ctx.exec(['bash', '-eo', 'pipefail', '-c', END_OF_BINLOG, 'bash', self.data], user=self.user, cwd='/')
+            if end.ok and end.stdout:
+                return own.at(end.stdout)
+        self.run()
+        return self.received_position() or self.applied_position()
+
+    def received_position(self) -> CopyPosition | None:
+        """Stops receiving, and waits for no delay or lock. None if the term of the last transaction is not known without applying it."""
+        source = self.read_term(self.source_file)
+        if not source or not self.status().source:
+            return None
+        self.change('stop receiving', 'stop slave io_thread')
+        mine = self.status()
+        received = mine.received if mine.applies_by_gtid else latest(f'{mine.applied},{RelayLog(self).unapplied()[2]}')
+        return source.at(received) if transactions(received) > transactions(source.start) else None
+
+    def applied_position(self) -> CopyPosition:
+        """Stops receiving, and applies everything at once."""
+        applied = RelayLog(self).apply(urgent=True).applied
+        return self.last_term().at(applied)
+
+    def log_files(self, index: str) -> list[str]:
+        files = [line.rpartition('/')[2] for line in self.read(f'{self.data}/{index}').split()]
+        if not files:
+            raise self.rebuild_needed(f'{self.data}/{index} is missing or empty')
+        return files
+
+    def stop_primary(self) -> None:
+        if not self.end_writes():
+            return
+        answer = self.ask(STATUS)
+        end = transactions(Status(answer.fields).position) if answer.ok else 0
+        before: list[int] = []
+        deadline = 0
+        while True:  # for as long as the replicas that are behind make progress
+            behind = [offset for offset in (transactions(its.received) for its in self.replicas().values()) if offset < end]
+            if behind != before:
+                before, deadline = behind, max(self.ctx.time_left() - 5000, 20000)
+            if not behind or self.ctx.time_left() < deadline:
+                break
+            self.ctx.sleep(50)
+        self.stop()
+
+    def replicas(self) -> dict[str, Status]:
+        """By their own account: the primary keeps the connection of a dead replica for minutes."""
+        seen = {node: self.status_of(node) for node in self.others}
+        return {node: its for node, its in seen.items() if its and its.replicates(self.server_id())}
