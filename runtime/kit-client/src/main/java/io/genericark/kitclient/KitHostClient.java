@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -245,6 +246,22 @@ public final class KitHostClient implements KitHost {
             dead = true;
             listener.onDied("kit-host ended: " + how);
         }
+    }
+
+    /** The processes that kits have left running for a resource, including shared ones, without those of actions that still run. Blocks. */
+    public List<Long> serviceProcesses(String tag) {
+        ProcessMarker node = groups.getFirst();
+        Set<ProcessMarker> own = Set.of(node, new ProcessMarker("ARK_TAG", tag));
+        Set<Long> found = new TreeSet<>(MarkedProcesses.carrying(own));
+        for (ActionRequest request : running.values()) {
+            if (request.tag().equals(tag)) {
+                MarkedProcesses.carrying(Set.of(node, MarkedContext.runMark(hostId, request.actionId())))
+                        .forEach(found::remove);
+            }
+        }
+        found.retainAll(MarkedProcesses.carrying(own)); // an action's process may have ended between the scans
+        found.addAll(MarkedProcesses.carrying(Set.of(node, MarkedContext.sharedMark(tag))));
+        return List.copyOf(found);
     }
 
     /** Kills what the host and its running actions have started, and returns which actions those were. */

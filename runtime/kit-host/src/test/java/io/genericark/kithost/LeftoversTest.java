@@ -5,6 +5,7 @@ import static io.genericark.kitclient.protocol.KitAction.REMOVE;
 import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,6 +145,28 @@ class LeftoversTest {
         assertThat(removed.outcome()).isEqualTo(Outcome.OK);
         assertThat(removed.leftovers()).isEmpty();
         assertThat(MarkedProcesses.find(host.guard)).hasSize(2).contains(host.client.pid());
+    }
+
+    @Test
+    void theServiceIncludesASharedServerAndNoProcessOfARunningCheck() throws IOException {
+        new ScriptFiles(directory).file("serves.js", """
+                export function restore(ctx) {
+                  ctx.exec(['sh', '-c', `setsid sleep 600 & echo $! > DIR/${ctx.tag}.own`]);
+                  ctx.exec(['sh', '-c', `env -i setsid sleep 600 & echo $! > DIR/${ctx.tag}.shared`], { shared: true });
+                }
+                export function remove(ctx) {}
+                export function quickCheck(ctx) { return ctx.exec(['sh', '-c', 'touch DIR/checking; exec sleep 600']).ok; }
+                """.replace("DIR", directory.toString()));
+        host.run("serves", RESTORE, "web");
+        host.run("serves", RESTORE, "db");
+        host.start("serves", QUICK_CHECK, "web", Map.of(), 1, 60_000);
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(directory.resolve("checking")));
+
+        assertThat(host.client.serviceProcesses("web")).containsExactlyInAnyOrder(pid("web.own"), pid("web.shared"));
+    }
+
+    private long pid(String file) throws IOException {
+        return Long.parseLong(Files.readString(directory.resolve(file)).strip());
     }
 
     @Test

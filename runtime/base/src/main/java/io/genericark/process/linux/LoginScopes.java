@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public final class LoginScopes {
 
-    private static final List<String> MARKS = List.of("ARK_GUARD", "ARK_TAG", "ARK_RUN");
+    private static final List<String> MARKS = List.of("ARK_GUARD", "ARK_TAG", "ARK_SHARED_BY", "ARK_RUN");
 
     /**
      * After this many checks without a match, a session is not ours; a single check may hit a process that is just

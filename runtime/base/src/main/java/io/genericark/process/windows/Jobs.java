@@ -35,6 +35,7 @@ final class Jobs implements ProcessGroups {
 
     private static final String NODE = "ARK_GUARD";
     private static final String RESOURCE = "ARK_TAG";
+    private static final String SHARED = "ARK_SHARED_BY";
     private static final String ACTION = "ARK_RUN";
     private static final long BETWEEN_CHECKS_MILLIS = 2;
     private static final int ROUNDS_ONE_BY_ONE = 3;
@@ -50,6 +51,9 @@ final class Jobs implements ProcessGroups {
         String key = values.containsKey(ACTION)
                 ? values.get(ACTION)
                 : values.getOrDefault(NODE, "") + "\0" + values.getOrDefault(RESOURCE, "");
+        if (values.containsKey(SHARED)) {
+            key += "\0" + values.get(SHARED);
+        }
         return "Global\\ark-" + Names.digest(key); // for all sessions
     }
 

@@ -44,6 +44,11 @@ public interface MarkedContext extends KitContext {
         return new ProcessMarker("ARK_RUN", hostId + "." + actionId);
     }
 
+    /** The mark of shared processes that an action of this resource has started. Unlike its other processes, they outlive its remove. */
+    static ProcessMarker sharedMark(String tag) {
+        return new ProcessMarker("ARK_SHARED_BY", tag);
+    }
+
     /** The mark of processes that a kit-host starts outside of actions. */
     static ProcessMarker hostMark(String hostId) {
         return new ProcessMarker("ARK_RUN", hostId);

@@ -208,6 +208,8 @@ public final class ActionProcesses {
         if (request.owner() == ExecRequest.Owner.RESOURCE) {
             environment.put("ARK_TAG", ctx.tag());
             run.putInto(environment);
+        } else {
+            MarkedContext.sharedMark(ctx.tag()).putInto(environment);
         }
         return environment;
     }

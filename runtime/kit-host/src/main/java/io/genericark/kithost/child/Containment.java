@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class Containment {
 
-    private static final List<String> INNER = List.of("ARK_TAG", "ARK_RUN");
+    private static final List<String> INNER = List.of("ARK_TAG", "ARK_SHARED_BY", "ARK_RUN");
 
     private Containment() {}
 

@@ -32,7 +32,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,6 @@ final class GuardedExecutor implements NodeExecutor {
     private long guardStarted = Boottime.nanos();
     private final Consumer<NodeEvent> events;
     private final KitHosts kitHosts;
-    private final Function<Tag, Set<ProcessMarker>> marks;
     private final ServiceWatcher watcher;
     private final FencingAttempts fencing;
     private final LeaseRecord leaseRecord = new LeaseRecord();
@@ -99,8 +97,9 @@ final class GuardedExecutor implements NodeExecutor {
         this.guardWasLate = guardWasLate;
         this.guardSettings = guardSettings;
         this.events = events;
-        this.marks = tag -> Set.of(launch.guard(), new ProcessMarker(Release.TAG, tag.value()));
-        this.watcher = new ServiceWatcher(marks.andThen(MarkedProcesses::roots), events);
+        this.watcher = new ServiceWatcher(
+                tag -> MarkedProcesses.roots(Set.of(launch.guard(), new ProcessMarker(Release.TAG, tag.value()))),
+                events);
         this.kitHosts = new KitHosts(
                 launch,
                 starter,
@@ -116,7 +115,7 @@ final class GuardedExecutor implements NodeExecutor {
 
     @Override
     public List<Long> processesOf(Tag tag) {
-        return MarkedProcesses.carrying(marks.apply(tag));
+        return kitHosts.serviceProcesses(tag.value());
     }
 
     @Override

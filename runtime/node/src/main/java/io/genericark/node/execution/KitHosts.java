@@ -20,6 +20,7 @@ import io.genericark.process.Boottime;
 import io.genericark.release.ReleaseCommand;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -126,6 +127,15 @@ public final class KitHosts implements FencingAttempts.Host {
     /** True while a kit-host starts, as after a release of everything: a restore would have to wait for it. */
     public synchronized boolean isStarting() {
         return state.equals(STARTING);
+    }
+
+    /** See {@link KitHostClient#serviceProcesses}; empty without a kit-host. Blocks for a moment, and holds no lock meanwhile. */
+    List<Long> serviceProcesses(String tag) {
+        KitHostClient current;
+        synchronized (this) {
+            current = kitHost;
+        }
+        return current == null ? List.of() : current.serviceProcesses(tag);
     }
 
     /** This node has no kit-host; {@code why} is for the operator. */

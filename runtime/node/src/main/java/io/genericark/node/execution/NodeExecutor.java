@@ -28,7 +28,7 @@ public interface NodeExecutor extends Ports.ResourceExecutor, AutoCloseable {
     /** From which log index on the cluster knows what an earlier process of this node left running; empty when that is nothing. */
     OptionalLong leftRunningFrom();
 
-    /** The processes that kits have started for this resource. Blocks for a moment. */
+    /** The processes that kits have left running for this resource, including shared ones. Blocks for a moment. */
     List<Long> processesOf(Tag tag);
 
     /** Applies the cluster's timing, whatever the configuration says. */
