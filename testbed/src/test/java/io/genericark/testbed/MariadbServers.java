@@ -105,6 +105,23 @@ final class MariadbServers implements DatabaseServers {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Each of these statements takes a GTID. */
+    void doRoutineWork(NodeId node) throws IOException, InterruptedException {
+        must(node, "flush privileges; flush status; analyze table mysql.ark_terms");
+    }
+
+    void backUp(NodeId node) throws IOException, InterruptedException {
+        Debian.need(Path.of("/usr/bin/mariadb-backup"), "mariadb-backup");
+        Debian.must(List.of(
+                "mariadb-backup",
+                "--defaults-file=" + optionFile(node),
+                "--backup",
+                "--user=root",
+                "--socket=" + home(node) + "/socket",
+                "--datadir=" + data(node),
+                "--target-dir=" + root.resolve("backup")));
+    }
+
     /** Until the returned client or the server ends, a replica receives and does not apply. */
     Process blockWrites(NodeId node) throws IOException {
         return new ProcessBuilder(client(node, "root", "lock tables shop.t read; do sleep(3600)"))

@@ -6,7 +6,6 @@ import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.accepted;
-import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,43 +14,24 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
-import io.genericark.process.Signals;
-import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Failures and chores of a replicated PostgreSQL, while a client writes. No case needs a command to recover. All share three nodes and
- * one database, and each begins with a synchronous primary on node-a.
- */
+/** The failures and chores of a replicated PostgreSQL. No case needs a command to recover. */
 @org.junit.jupiter.api.Tag("long")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class PostgresqlFailuresIT {
+class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, PostgresServers> {
     private static final Tag PG = new Tag("pg");
     private static final ReplicationPolicy ASYNCHRONOUS =
             SYNCHRONOUS.with(Mode.ASYNCHRONOUS).withAcceptLoss(1 << 20);
 
     private Path root = Path.of("");
-    private ScriptCluster cluster;
-    private ReplicatedPostgresql database;
-    private PostgresServers servers;
-
-    @RegisterExtension
-    final AfterTestExecutionCallback logsOfAFailure =
-            test -> test.getExecutionException().ifPresent(_ -> System.err.println(database.logs()));
 
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
@@ -61,28 +41,6 @@ class PostgresqlFailuresIT {
         servers = database.servers;
         cluster.start();
         database.create();
-    }
-
-    @BeforeEach
-    void repair() throws Exception {
-        database.links.repair();
-        cluster.start();
-        database.set(SYNCHRONOUS);
-        database.inserts.awaitMore();
-        var primary = Objects.requireNonNull(database.replication().primary());
-        database.awaitProtected(primary);
-        if (!primary.equals(A)) {
-            cluster.switchover(PG, A);
-        }
-        database.assertNothingIsLost(A);
-    }
-
-    @AfterAll
-    void end() throws IOException {
-        if (database != null) { // without PostgreSQL, nothing was started
-            cluster.close();
-            database.close();
-        }
     }
 
     @Test
@@ -99,16 +57,6 @@ class PostgresqlFailuresIT {
     }
 
     // ---- machines die -----------------------------------------------------------------------------------------------
-
-    @Test
-    void aSynchronousPrimaryDiesTheOtherStandbyFollowsAndItReturns() throws Exception {
-        var successor = failOver(A);
-        database.assertNothingIsLost(successor);
-
-        database.start(A);
-
-        database.assertNothingIsLost(successor);
-    }
 
     @Test
     void threeAsynchronousPrimariesDieInARow() throws Exception {
@@ -129,34 +77,6 @@ class PostgresqlFailuresIT {
     }
 
     @Test
-    void aStaleFormerPrimaryReturnsAsTheNewOneDies() throws Exception {
-        var second = failOver(A);
-        database.assertNothingIsLost(second);
-        var term = database.replication().term();
-
-        database.powerOff(second);
-        database.start(A);
-
-        var third = database.awaitSuccessor(term);
-        assertThat(third).isNotIn(A, second);
-        database.assertNothingIsLost(third);
-    }
-
-    @Test
-    void afterAPowerCutAllReturn() throws Exception {
-        choose(ASYNCHRONOUS);
-
-        database.assertNothingIsLost(powerCut(A, B, C));
-    }
-
-    @Test
-    void afterAPowerCutOneStandbyStaysAway() throws Exception {
-        choose(ASYNCHRONOUS);
-
-        database.assertNothingIsLost(powerCut(A, B));
-    }
-
-    @Test
     void afterAPowerCutTheSynchronousPrimaryStaysAwayAndTheOnlyWitnessHasNotReplayed() throws Exception {
         database.links.isolate(B);
         database.awaitFollowing(A, C);
@@ -171,64 +91,7 @@ class PostgresqlFailuresIT {
         database.assertNothingIsLost(C);
     }
 
-    @Test
-    void aFrozenPostmasterIsReplaced() throws Exception {
-        var frozen = servers.postmaster(A);
-
-        Signals.process(frozen, Signal.STOP);
-
-        eventually().until(() -> !ProcFiles.isAlive(frozen));
-        database.assertNothingIsLost(A);
-    }
-
     // ---- links break ------------------------------------------------------------------------------------------------
-
-    @Test
-    void whenTheLinkBreaksAndThenThePrimaryDiesTheClusterWaitsForIt() throws Exception {
-        choose(ASYNCHRONOUS);
-        database.links.isolate(A);
-        writeMoreThanMayBeLost();
-        database.awaitFollowing(A);
-
-        database.powerOff(A);
-
-        awaitAnswer(cluster.node(B), "why pg", "node-b", "the cluster waits for node-a");
-        assertThat(database.state().placementOf(PG).owner()).isNull();
-        database.links.repair();
-        database.start(A);
-        database.assertNothingIsLost(A);
-    }
-
-    @Test
-    void theMostAdvancedCopyWinsOverTheBestPriority() throws Exception {
-        choose(ASYNCHRONOUS);
-        database.links.isolate(B);
-        database.inserts.awaitMore();
-        database.awaitFollowing(A, C);
-        database.inserts.end();
-        servers.awaitFollowing(A, 1);
-        var term = database.replication().term();
-
-        database.powerOff(A);
-        database.inserts.begin();
-
-        assertThat(database.awaitSuccessor(term)).isEqualTo(C);
-        database.links.repair();
-        database.assertNothingIsLost(C);
-    }
-
-    @Test
-    void withoutAStandbyASynchronousPrimaryGoesOnAndAStrictOneWaits() throws Exception {
-        database.links.isolate(A);
-        database.awaitFollowing(A);
-        database.inserts.awaitMore();
-
-        database.set(SYNCHRONOUS.with(Mode.STRICT));
-
-        awaitAnswerOf(A, "select count(*) > 0 from pg_stat_activity where wait_event = 'SyncRep'", "t");
-        database.links.repair();
-        database.assertNothingIsLost(A);
-    }
 
     @Test
     void aSlotKeepsMoreWalThanKeepWalForAStandbyThatIsAway() throws Exception {
@@ -247,28 +110,6 @@ class PostgresqlFailuresIT {
     // ---- switchovers ------------------------------------------------------------------------------------------------
 
     @Test
-    void anAsynchronousSwitchoverAndBackLoseNothing() throws Exception {
-        choose(ASYNCHRONOUS);
-        for (var target : List.of(B, A)) {
-            cluster.switchover(PG, target);
-
-            database.assertNothingIsLost(target);
-        }
-    }
-
-    @Test
-    void aSwitchoverOverABrokenLinkIsRefused() throws Exception {
-        choose(ASYNCHRONOUS);
-        database.links.isolate(A);
-        database.awaitFollowing(A);
-
-        assertThatASwitchoverToBIsRefused();
-
-        database.links.repair();
-        database.assertNothingIsLost(A);
-    }
-
-    @Test
     void ifTheLinkBreaksAsASwitchoverBeginsThePrimaryStartsAgain() throws Exception {
         choose(ASYNCHRONOUS);
         var term = database.replication().term();
@@ -281,45 +122,7 @@ class PostgresqlFailuresIT {
         database.assertNothingIsLost(A);
     }
 
-    @Test
-    void aSwitchoverToAStoppedStandbyIsRefused() throws Exception {
-        var file = servers.data(B).resolve("postgresql.conf");
-        var text = Files.readString(file);
-        try {
-            Files.writeString(file, "nonsense\n");
-            servers.kill(B);
-            database.awaitFollowing(A, C);
-
-            assertThatASwitchoverToBIsRefused();
-        } finally {
-            Files.writeString(file, text);
-        }
-        database.assertNothingIsLost(A);
-    }
-
-    private void assertThatASwitchoverToBIsRefused() throws IOException {
-        var postmaster = servers.postmaster(A);
-        assertThat(cluster.node(A).ark("switchover", "pg", "--to", "node-b", "--yes"))
-                .containsIgnoringWhitespaces("its copy of pg does not follow the primary");
-        database.inserts.awaitMore();
-        assertThat(servers.postmaster(A)).isEqualTo(postmaster);
-    }
-
     // ---- chores -----------------------------------------------------------------------------------------------------
-
-    @Test
-    void oneCommandTurnsSynchronousOnWithoutARestart() throws Exception {
-        choose(ASYNCHRONOUS);
-        var postmaster = servers.postmaster(A);
-
-        cluster.node(B).ark("resource", "set", "pg", "--policy", "replication=synchronous");
-
-        eventually().until(() -> database.replication().witnesses().count() == 1);
-        assertThat(servers.postmaster(A)).isEqualTo(postmaster);
-        database.links.isolate(A);
-        var successor = failOver(A);
-        database.assertNothingIsLost(successor);
-    }
 
     @Test
     void theStatusShowsTheRoleAndLagOfEachCopy() throws Exception {
@@ -439,30 +242,29 @@ class PostgresqlFailuresIT {
 
     // ---- steps ------------------------------------------------------------------------------------------------------
 
-    private void choose(ReplicationPolicy policy) throws IOException {
-        database.set(policy);
-        database.awaitProtected(A);
+    @Override
+    ReplicationPolicy asynchronous() {
+        return ASYNCHRONOUS;
     }
 
-    private NodeId failOver(NodeId primary) throws IOException {
-        var term = database.replication().term();
-        database.powerOff(primary);
-        return database.awaitSuccessor(term);
+    @Override
+    long serverProcess(NodeId node) throws IOException {
+        return servers.postmaster(node);
     }
 
-    /** All machines lose power, and these start again. Returns the next primary. */
-    private NodeId powerCut(NodeId... returning) throws IOException {
-        var term = database.replication().term();
-        database.powerOff(A, B, C);
-        database.start(returning);
-        return database.awaitSuccessor(term);
+    @Override
+    Path optionFile(NodeId node) {
+        return servers.data(node).resolve("postgresql.conf");
     }
 
-    private void writeMoreThanMayBeLost() throws Exception {
+    @Override
+    boolean commitsWait(NodeId node) throws Exception {
+        return servers.must(node, "select count(*) > 0 from pg_stat_activity where wait_event = 'SyncRep'")
+                .equals("t");
+    }
+
+    @Override
+    void writeMoreThanMayBeLost() throws Exception {
         servers.must(A, "select pg_logical_emit_message(true, 'test', repeat('x', 2 << 20))");
-    }
-
-    private void awaitAnswerOf(NodeId node, String sql, String expected) {
-        eventually().until(() -> servers.must(node, sql), expected::equals);
     }
 }

@@ -29,6 +29,17 @@ final class ReplicatedMariadb extends ReplicatedDatabase {
         cluster.create(tag, "mariadb", nodes, new TreeMap<>(), ofNodes);
     }
 
+    /** Then a DBA works on each replica, so that the next step meets what that leaves. */
+    @Override
+    void assertNothingIsLost(NodeId primary) throws Exception {
+        super.assertNothingIsLost(primary);
+        for (var node : nodes) {
+            if (!node.equals(primary) && cluster.node(node).isRunning()) {
+                servers.doRoutineWork(node);
+            }
+        }
+    }
+
     /** The primary cannot choose which replica acknowledges. */
     @Override
     Acknowledgers witnesses(NodeId primary, Acknowledgers told) {

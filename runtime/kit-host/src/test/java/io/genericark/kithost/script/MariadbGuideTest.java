@@ -52,7 +52,8 @@ class MariadbGuideTest extends MariadbReplicas {
         assertThat(set.position(C).identity()).isNotEqualTo(set.position(A).identity());
         set.promote(A, 1);
 
-        assertThatThrownBy(() -> set.follow(C)).hasMessageContainingAll("another database", "ark data rebuild db node-c");
+        assertThatThrownBy(() -> set.follow(C))
+                .hasMessageContainingAll("another database", "ark data rebuild db node-c");
         set.rebuild(C);
         settle(A, B, C);
     }
