@@ -224,8 +224,11 @@ class MariadbWithDbaTest extends MariadbReplicas {
             create(1, B);
             load.during(server(A)::inserts, () -> {});
             Services.run("root", List.of("sh", "-c", "! cat /dev/zero > \"$0\"/filler", disk.toString()));
-            Process stuck = server(A).begin("insert into shop.numbers select -seq from shop.seq_1_to_2000");
-            patiently().until(() -> server(A).ask("show processlist").toString().contains("Commit\tinsert"));
+            String longerThanABlock = "x".repeat(10_000); // the binary log has the statement's text
+            Process stuck = server(A).begin("insert into shop.numbers values (-length('" + longerThanABlock + "'))");
+            patiently()
+                    .untilAsserted(() -> assertThat(server(A).ask("show processlist"))
+                            .anyMatch(session -> session.matches(".*\tQuery\t[1-9][0-9]*\t.*insert into.*")));
             assertThat(kit.quickCheck(set.on(A))).isInstanceOf(Health.Failed.class);
 
             kit.remove(set.on(A));
