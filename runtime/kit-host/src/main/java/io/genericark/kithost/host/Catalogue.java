@@ -176,10 +176,11 @@ public final class Catalogue {
     /** See {@link RouteKits}. */
     boolean mayMoveRoutes(RecoveryKit kit) {
         String name = kit.descriptor().name();
-        return (isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name))
-                .filter(Files::exists)
-                .map(RouteKits::mayBeOne)
-                .orElseGet(() -> RouteKits.mayBeOne(kit));
+        Optional<Path> entry =
+                isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name);
+        return entry.isPresent() && Files.exists(entry.get())
+                ? RouteKits.mayBeOne(entry.get())
+                : RouteKits.mayBeOne(kit);
     }
 
     String whyNotInstalled(String name) {
