@@ -90,6 +90,6 @@ class Terms:
                 each.term = known[each.place]
         last = history.promotions[-1] if history.promotions else None
         if last and was_primary and last.place not in known:
-            is_recorded = is_mine and last.parent == self.promoted_from
-            last.term = self.term if is_recorded else history.term()  # otherwise it was promoted by hand, or by an older kit
+            is_recorded = is_mine and last.parent == self.promoted_from  # otherwise it was promoted by hand, or by an older kit
+            last.term = max(self.term or 0, history.term()) if is_recorded else history.term()
         return not is_mine or not last or last.term is not None or last.place in known

@@ -141,7 +141,10 @@ class Repairable(Streaming):
         link = f'{self.data}/pg_wal'
         if not self.as_user('test', '-L', link).ok:
             return ''
-        return self.must(f'follow the link {link}', self.as_user('realpath', '-e', link)).rstrip('\n')
+        target = self.as_user('realpath', '-e', link)
+        if not target.ok:
+            raise self.ctx.KitError('BROKEN', f'the link {link} leads nowhere. Next: mount its disk and create the directory, or delete the link')
+        return target.stdout.rstrip('\n')
 
     def follows(self, primary: str) -> bool:
         """Whether it streams soon after it has replayed its own WAL. Returns at once when it never will."""

@@ -140,7 +140,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
     @Test
     void whenTheLinkBreaksAndThenThePrimaryDiesTheClusterWaitsForIt() throws Exception {
         choose(asynchronous());
-        database.links.isolate(A);
+        database.isolate(A);
         writeMoreThanMayBeLost();
         database.awaitFollowing(A);
 
@@ -156,7 +156,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
     @Test
     void theMostAdvancedCopyWinsOverTheBestPriority() throws Exception {
         choose(asynchronous());
-        database.links.isolate(B);
+        database.isolate(B);
         database.inserts.awaitMore();
         database.awaitFollowing(A, C);
         database.inserts.end();
@@ -173,7 +173,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
 
     @Test
     void withoutAStandbyASynchronousPrimaryGoesOnAndAStrictOneWaits() throws Exception {
-        database.links.isolate(A);
+        database.isolate(A);
         database.awaitFollowing(A);
         database.inserts.awaitMore();
 
@@ -199,7 +199,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
     @Test
     void aSwitchoverOverABrokenLinkIsRefused() throws Exception {
         choose(asynchronous());
-        database.links.isolate(A);
+        database.isolate(A);
         database.awaitFollowing(A);
 
         assertThatASwitchoverToBIsRefused();
@@ -243,7 +243,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
 
         eventually().until(() -> database.replication().witnesses().count() == 1);
         assertThat(serverProcess(A)).isEqualTo(server);
-        database.links.isolate(A);
+        database.isolate(A);
         database.assertNothingIsLost(failOver(A));
     }
 

@@ -41,6 +41,44 @@ final class PostgresServers implements DatabaseServers {
         }
     }
 
+    /** Writes a configuration that adds a WAL archive to the one in the node's data directory. */
+    Path configWithArchive(NodeId node) throws IOException {
+        Files.setOwner(Files.createDirectories(root.resolve("archive")), Files.getOwner(sockets()));
+        showArchive();
+        return Files.writeString(
+                data(node).resolveSibling("archive.conf"),
+                """
+                include '@DATA@/postgresql.conf'
+                archive_mode = on
+                archive_command = 'test ! -f @ROOT@/archive/%f && cp %p @ROOT@/archive/new.$$ && mv @ROOT@/archive/new.$$ @ROOT@/archive/%f'
+                restore_command = 'cp @ROOT@/restore/%f %p 2>/dev/null'
+                """.replace("@DATA@", data(node).toString()).replace("@ROOT@", root.toString()));
+    }
+
+    /** Until {@link #showArchive}, no server can read the archive. */
+    void hideArchive() throws IOException {
+        Files.deleteIfExists(root.resolve("restore"));
+    }
+
+    void showArchive() throws IOException {
+        if (!Files.isSymbolicLink(root.resolve("restore"))) {
+            Files.createSymbolicLink(root.resolve("restore"), root.resolve("archive"));
+        }
+    }
+
+    /** Takes a base backup, and discards it. */
+    void backUp(NodeId node) throws IOException, InterruptedException {
+        var program = PROGRAMS.resolve("pg_basebackup").toString();
+        var place = "host=" + sockets() + " port=" + port(node) + " user=" + USER;
+        Debian.must(List.of(
+                "setpriv", "--reuid", USER, "--", program, "-d", place, "-t", "blackhole", "-X", "none", "-c", "fast"));
+    }
+
+    /** What an administrator or a cron job does on every server. */
+    void runRoutineStatements(NodeId node) throws IOException, InterruptedException {
+        must(node, "checkpoint; select pg_reload_conf(), pg_stat_reset(), pg_database_size('postgres')");
+    }
+
     Path sockets() {
         return root.resolve("sockets");
     }

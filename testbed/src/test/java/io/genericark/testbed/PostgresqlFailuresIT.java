@@ -78,7 +78,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
 
     @Test
     void afterAPowerCutTheSynchronousPrimaryStaysAwayAndTheOnlyWitnessHasNotReplayed() throws Exception {
-        database.links.isolate(B);
+        database.isolate(B);
         database.awaitFollowing(A, C);
         servers.must(C, "select pg_wal_replay_pause()");
         database.inserts.awaitMore();
@@ -95,7 +95,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
 
     @Test
     void aSlotKeepsMoreWalThanKeepWalForAStandbyThatIsAway() throws Exception {
-        database.links.isolate(C);
+        database.isolate(C);
         database.awaitFollowing(A, B);
         for (var segment = 0; segment < 5; segment++) {
             database.inserts.awaitMore();
@@ -113,7 +113,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
     void ifTheLinkBreaksAsASwitchoverBeginsThePrimaryStartsAgain() throws Exception {
         choose(ASYNCHRONOUS);
         var term = database.replication().term();
-        database.links.isolate(A);
+        database.isolate(A);
 
         accepted(cluster.node(A), new Command.Switchover(PG, B, "the test wants it"));
 
@@ -130,7 +130,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
                 .containsPattern("node-a +current +primary")
                 .containsPattern("node-c +current +synchronous +\\d+ bytes");
 
-        database.links.isolate(C);
+        database.isolate(C);
         writeMoreThanMayBeLost();
 
         eventually()

@@ -73,6 +73,11 @@ abstract class ReplicatedDatabase implements AutoCloseable {
         return state().replicationOf(tag);
     }
 
+    /** No write reaches or leaves the node's server until the links are repaired. */
+    void isolate(NodeId node) throws IOException {
+        links.isolate(node);
+    }
+
     /** The machines lose power at the same moment. */
     void powerOff(NodeId... machines) throws IOException {
         for (var node : machines) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A replicated resource of {@code postgresql.py}. */
+/** A replicated resource of {@code postgresql.py}, with an administrator: a WAL archive, a backup, and routine statements on all servers. */
 final class ReplicatedPostgresql extends ReplicatedDatabase {
     final PostgresServers servers;
 
@@ -37,11 +37,42 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
         define(tag, nodes, Map.of());
     }
 
+    @Override
+    void begin() throws Exception {
+        super.begin();
+        servers.backUp(TestCluster.A);
+    }
+
+    /** The WAL must not get around the broken links through the archive. */
+    @Override
+    void isolate(NodeId node) throws IOException {
+        servers.hideArchive();
+        super.isolate(node);
+    }
+
+    @Override
+    void assertNothingIsLost(NodeId primary) throws Exception {
+        awaitProtected(primary);
+        servers.showArchive();
+        for (var node : nodes) {
+            if (cluster.node(node).isRunning()) {
+                servers.runRoutineStatements(node);
+            }
+        }
+        super.assertNothingIsLost(primary);
+    }
+
     /** A resource for these servers. */
     void define(Tag resource, List<NodeId> where, Map<String, String> more) throws IOException {
         var ofNodes = new TreeMap<NodeId, SortedMap<String, String>>();
         for (var node : where) {
-            var own = Map.of("data-directory", servers.data(node).toString(), "members", links.members(node));
+            var own = Map.of(
+                    "data-directory",
+                    servers.data(node).toString(),
+                    "members",
+                    links.members(node),
+                    "config-file",
+                    servers.configWithArchive(node).toString());
             ofNodes.put(node, new TreeMap<>(own));
         }
         var parameters = new TreeMap<>(more);
