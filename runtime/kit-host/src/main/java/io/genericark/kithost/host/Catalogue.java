@@ -178,8 +178,8 @@ public final class Catalogue {
         String name = kit.descriptor().name();
         Optional<Path> entry =
                 isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name);
-        return entry.isPresent() && Files.exists(entry.get())
-                ? RouteKits.mayBeOne(entry.get())
+        return entry.filter(Files::exists).isPresent()
+                ? RouteKits.mayBeOne(entry.orElseThrow())
                 : RouteKits.mayBeOne(kit);
     }
 
