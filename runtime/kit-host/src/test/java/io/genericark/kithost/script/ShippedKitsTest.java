@@ -3,6 +3,7 @@ package io.genericark.kithost.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.Ability;
 import io.genericark.core.kit.PushRules;
 import io.genericark.kitclient.plugins.ContentHash;
 import io.genericark.kitclient.plugins.PythonImports;
@@ -32,6 +33,7 @@ class ShippedKitsTest {
                 work, new ProcessMarker("ARK_RUN", UUID.randomUUID().toString()));
         var shipped = new ShippedKits(SampleKits.DIRECTORY, children, Python.SYSTEM, work.resolve("copies"));
         List<UnloadedKit> loaded = new ArrayList<>();
+        List<String> standalone = new ArrayList<>();
         List<RefusedFile> refused = new ArrayList<>();
         var read =
                 shipped.load(_ -> false, kit -> assertThat(kit).as("requested").isNull(), refused::add);
@@ -45,12 +47,16 @@ class ShippedKitsTest {
                     var said = found.kit().descriptor();
                     loaded.add(
                             new UnloadedKit(said.name(), said.version(), said.summary(), found.source(), found.hash()));
+                    if (found.kit().abilities().contains(Ability.STANDALONE_PREFLIGHT)) {
+                        standalone.add(said.name());
+                    }
                 },
                 refused::add);
 
         assertThat(refused).isEmpty();
         assertThat(left).isEmpty();
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(read);
+        assertThat(standalone).contains("filesystem", "nfs-server", "samba");
     }
 
     @Test
