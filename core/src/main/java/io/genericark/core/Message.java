@@ -65,9 +65,9 @@ public record Message(
         return Stream.concat(Stream.of(this), values.stream().flatMap(Message::parts));
     }
 
-    /** True if it is the other one, or its last value ends with that. */
-    public boolean endsWith(Message other) {
-        return equals(other) || (!values.isEmpty() && values.getLast().endsWith(other));
+    /** True if it is the other one, or its last value concludes with that. */
+    public boolean concludesWith(Message other) {
+        return equals(other) || (!values.isEmpty() && values.getLast().concludesWith(other));
     }
 
     /** The message that it continues after a semicolon; otherwise itself. */

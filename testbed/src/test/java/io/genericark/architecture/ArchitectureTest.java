@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,21 @@ class ArchitectureTest {
             "node.common.WatchdogTimeout",
             "store.directory.",
             "systemd.");
+
+    /** The classes that search a text, and whose words they read. */
+    private static final List<String> READ_WORDS = List.of(
+            "authoring.lint.LoadErrors", // an interpreter's
+            "aws.vip.walk.Verdict", // its own, to print no reason twice
+            "ebsvolume.VolumeApi", // those of EC2
+            "kitclient.protocol.HeldBackKit", // a warning that the kit-host of the same node has made with it
+            "messages.Language", // to translate what has no template
+            "messages.MessageParser",
+            "messages.WholeSentences",
+            "node.execution.GuardNotices", // to count notices that differ only in numbers
+            "process.SystemErrors", // the C library's
+            "shell.render.KitRunText", // a kit's
+            "shell.view.WhyView", // to find the name of a node among values
+            "store.s3.S3Problems"); // those of S3
 
     @Test
     void theCoreHasValuesAndFunctionsOnly() {
@@ -186,25 +202,45 @@ class ArchitectureTest {
     @Test
     void onlyThePlatformNamesTheFilesAndProgramsOfLinux() throws IOException {
         var linux = Pattern.compile("\"(/proc\\b|/sys\\b|/dev/null|unix:|posix:|setsid\"|nice\"|setpriv\")");
+        assertThat(sourcesWith(linux, "runtime", "shell"))
+                .contains(ROOT + "process.linux.Linux")
+                .allMatch(ArchitectureTest::isBoundToASystem);
+    }
+
+    private static boolean isBoundToASystem(String name) {
+        return name.startsWith(ROOT + "process.") || LINUX_ONLY.stream().anyMatch(part -> name.startsWith(ROOT + part));
+    }
+
+    @Test
+    void nothingDecidesByTheWordsOfAMessage() throws IOException {
+        var words =
+                "(?:\\.(?:text|template|what|why|reason|note|sentence|getMessage)\\(\\)|\\b(?:note|reason|why))\\)?\\s*";
+        var matching = Pattern.compile(
+                words + "\\.(?:startsWith|endsWith|contains|matches|indexOf)\\(|" + words
+                        + "\\.equals\\((?:\"|(?:\\w+\\.)?[A-Z_]{2,}\\b(?<!NONE))|matcher\\(\\w+\\.(?:text|what|why|reason|note)\\(");
+
+        assertThat(sourcesWith(matching, "core", "runtime", "shell", "plugins"))
+                .as("give the message a MessageCode, or make the fact a field")
+                .contains(ROOT + "process.SystemErrors")
+                .isSubsetOf(READ_WORDS.stream().map(name -> ROOT + name).toList());
+    }
+
+    private static Set<String> sourcesWith(Pattern pattern, String... modules) throws IOException {
         var root = Path.of(Objects.requireNonNull(System.getProperty("ark.root")));
-        var naming = new TreeSet<String>();
-        for (var module : List.of("runtime", "shell")) {
+        var found = new TreeSet<String>();
+        for (var module : modules) {
             try (var files = Files.walk(root.resolve(module))) {
                 for (var file : files.filter(f -> f.toString().matches(".*/src/main/java/.*\\.java"))
                         .toList()) {
-                    if (linux.matcher(Files.readString(file)).find()) {
-                        naming.add(file.toString()
+                    if (pattern.matcher(Files.readString(file)).find()) {
+                        found.add(file.toString()
                                 .replaceFirst(".*/src/main/java/(.*)\\.java", "$1")
                                 .replace('/', '.'));
                     }
                 }
             }
         }
-        assertThat(naming).contains(ROOT + "process.linux.Linux").allMatch(ArchitectureTest::isBoundToASystem);
-    }
-
-    private static boolean isBoundToASystem(String name) {
-        return name.startsWith(ROOT + "process.") || LINUX_ONLY.stream().anyMatch(part -> name.startsWith(ROOT + part));
+        return found;
     }
 
     @Test

@@ -282,7 +282,7 @@ final class DrillProgress {
     private void end() {
         forgetInjectedFailure();
         var away = DrillChecks.elsewhere(tx.state(), run)
-                .filter(where -> !run.why().endsWith(where));
+                .filter(where -> !run.why().concludesWith(where));
         away.ifPresent(where -> keep(run.judged(DrillResult.ABORTED, where)));
         end(tx, run.drill(), run.verdict(), run.why());
     }

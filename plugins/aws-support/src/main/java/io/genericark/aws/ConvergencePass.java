@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConvergencePass<T extends Change> {
 
-    private static final String HELD = "it depends on a change that was not made";
-
     private final Map<String, List<T>> changes;
     private final Outside outside;
     private final Write<T> write;
@@ -196,14 +194,20 @@ final class ConvergencePass<T extends Change> {
         }
     }
 
-    /** The change was not sent, so its outcome is certain. */
-    private static KitException held(String target, KitException reason) {
+    /** The change was not sent, so its outcome is certain. The first failure of a chain is kept as a suppressed exception. */
+    private static KitException held(String target, KitException before) {
+        KitException reason =
+                before.getSuppressed().length > 0 && before.getSuppressed()[0] instanceof KitException first
+                        ? first
+                        : before;
         Kind kind = reason.kind() == Kind.INDETERMINATE ? Kind.TRANSIENT : reason.kind();
-        return new KitException(
+        var held = new KitException(
                 kind,
                 target + " was not written",
-                reason.why().startsWith(HELD) ? reason.why() : HELD + " (" + reason.what() + ": " + reason.why() + ")",
+                "it depends on a change that was not made (" + reason.what() + ": " + reason.why() + ")",
                 reason.next(),
                 reason.getCause());
+        held.addSuppressed(reason);
+        return held;
     }
 }

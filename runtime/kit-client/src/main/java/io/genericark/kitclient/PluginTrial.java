@@ -128,7 +128,7 @@ public record PluginTrial(PluginFile file, List<KitInfo> kits) implements AutoCl
         for (PluginFile dependent : dependents) {
             for (RefusedFile refused : ready.refused()) {
                 if (refused.file().endsWith(File.separator + dependent.fileName())
-                        && refused.reason().startsWith("it needs the plugin " + given.id() + " ")) {
+                        && refused.unmet().contains(given.id())) {
                     throw new Unusable("with " + given.words() + ", " + dependent.words() + " cannot be used: "
                             + refused.reason());
                 }

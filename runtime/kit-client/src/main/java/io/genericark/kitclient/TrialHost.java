@@ -275,7 +275,7 @@ public final class TrialHost implements AutoCloseable {
         /** A node goes on with its other kits while one loads slowly; a trial of one kit has to wait. */
         @Override
         public void onReady(FromHost.Ready said) {
-            if (said.refused().stream().anyMatch(RefusedFile::waitsForPython)) {
+            if (said.refused().stream().anyMatch(file -> file.cause() == RefusedFile.Cause.PYTHON_STARTING)) {
                 return;
             }
             if (said.refused().stream().noneMatch(RefusedFile::willBeRetried) || ++timeouts == LOAD_ATTEMPTS) {

@@ -10,16 +10,17 @@ import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class TrialHostTest {
-    private static FromHost.Ready refusing(String reason) {
-        return new FromHost.Ready(List.of(), List.of(new RefusedFile("db.py", reason)), List.of(), List.of());
+    private static FromHost.Ready refusing(String reason, RefusedFile.Cause cause) {
+        return new FromHost.Ready(
+                List.of(), List.of(new RefusedFile("db.py", reason, cause, List.of())), List.of(), List.of());
     }
 
     @Test
     void aKitIsJudgedOnlyAfterPythonHasStarted() {
         var heard = new TrialHost.Heard();
-        heard.onReady(refusing("the file cannot be loaded: Python did not start: timed out before the script began"));
+        heard.onReady(refusing("not yet", RefusedFile.Cause.PYTHON_STARTING));
         assertThat(heard.ready).isNotDone();
-        var judged = refusing("remove is missing");
+        var judged = refusing("remove is missing", RefusedFile.Cause.FAULTY);
         heard.onReady(judged);
         assertThat(heard.ready).isCompletedWithValue(judged);
     }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -65,13 +66,14 @@ public final class Parallel {
 
     /** Whether a part failed only because time ran out. */
     public static boolean isCutOff(KitException failure) {
-        return failure.why().equals(TIME_IS_UP);
+        return failure.getCause() instanceof CancellationException;
     }
 
     /** Why a finished part has no result. */
     public static KitException failure(Future<?> finished, String name) {
         if (finished.state() == Future.State.CANCELLED) {
-            return new KitException(Kind.TRANSIENT, name + " did not finish", TIME_IS_UP, "");
+            return new KitException(
+                    Kind.TRANSIENT, name + " did not finish", TIME_IS_UP, "", new CancellationException());
         }
         Throwable cause = finished.exceptionNow();
         return cause instanceof KitException known

@@ -1,6 +1,7 @@
 package io.genericark.kitclient.protocol;
 
 import java.io.File;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -8,15 +9,27 @@ import java.util.regex.Pattern;
  *
  * @param file its path
  * @param reason why, and what to do
+ * @param unmet the ids of the plugins that a jar needs and cannot use
  */
-public record RefusedFile(String file, String reason) {
-    /** Part of the reason while the interpreter is still starting, as on a very busy machine. */
-    public static final String PYTHON_NOT_STARTED = "Python did not start";
-
-    /** Ends the reason when loading has timed out. */
-    public static final String RETRIED = "; loading it will be retried";
+public record RefusedFile(String file, String reason, Cause cause, List<String> unmet) {
+    /** Whether the file itself is at fault. */
+    public enum Cause {
+        FAULTY,
+        /** Loading has timed out: the machine may be busy, or the file may never end. */
+        TIMED_OUT,
+        /** The interpreter is still starting, as on a very busy machine. Nothing is known against the file. */
+        PYTHON_STARTING
+    }
 
     private static final Pattern KIT = Pattern.compile("(-\\d.*)?\\.(jar|zip)$|\\.(js|mjs|py|sh|cmd)$");
+
+    public RefusedFile {
+        unmet = List.copyOf(unmet);
+    }
+
+    public RefusedFile(String file, String reason) {
+        this(file, reason, Cause.FAULTY, List.of());
+    }
 
     /** The name of the kit that the file was probably meant to be. A jar usually adds a version: {@code disk-mount-1.0.jar}. */
     public String kit() {
@@ -24,13 +37,8 @@ public record RefusedFile(String file, String reason) {
                 .replaceFirst(""); // not every name is a valid Path
     }
 
-    /** True when nothing is known against the file itself: the kit-host loads it again shortly. */
-    public boolean waitsForPython() {
-        return reason.contains(PYTHON_NOT_STARTED);
-    }
-
-    /** True when loading has timed out: the machine may be busy, or the file may never end. */
+    /** True when the kit-host loads it again shortly. */
     public boolean willBeRetried() {
-        return reason.contains(RETRIED);
+        return cause != Cause.FAULTY;
     }
 }

@@ -131,8 +131,11 @@ public final class JarKits {
             }
         }
         order.left()
-                .forEach(jar -> refused.add(
-                        new RefusedFile(jar.file().toString(), order.unmet(jar).orElseThrow())));
+                .forEach(jar -> refused.add(new RefusedFile(
+                        jar.file().toString(),
+                        order.unmet(jar).orElseThrow(),
+                        RefusedFile.Cause.FAULTY,
+                        order.unmetIds(jar))));
         withoutKits.stream()
                 .filter(jar -> !isNeeded(plugins, jar.descriptor().getPluginId()))
                 .forEach(jar -> refused.add(new RefusedFile(jar.file().toString(), whyNoKit(loader(plugins, jar)))));

@@ -57,6 +57,13 @@ final class LoadOrder {
                 .findFirst();
     }
 
+    List<String> unmetIds(Jar jar) {
+        return jar.descriptor().getDependencies().stream()
+                .filter(needed -> !needed.isOptional() && unmet(needed).isPresent())
+                .map(PluginDependency::getPluginId)
+                .toList();
+    }
+
     private Optional<String> unmet(PluginDependency needed) {
         String id = needed.getPluginId();
         PluginWrapper plugin = plugins.getPlugin(id);

@@ -1,5 +1,9 @@
 package io.genericark.kithost.script;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Loading a file timed out. The file may still be valid: perhaps the machine is busy. */
 final class LoadTimeoutException extends RuntimeException {
 
@@ -7,5 +11,19 @@ final class LoadTimeoutException extends RuntimeException {
 
     LoadTimeoutException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Whether no Python context was ready in time, so that the file was not even read. */
+    boolean waitedForPython() {
+        return Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
+                .anyMatch(PythonStartingException.class::isInstance);
+    }
+
+    static final class PythonStartingException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        PythonStartingException(@Nullable Throwable cause) {
+            super(cause);
+        }
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of its files and of the helpers that it may use
  * @param kit the usable kit
  * @param refusal why its current version cannot be used
- * @param undecided whether another attempt with the same files may have a different result
+ * @param cause of the refusal, if there is one
  */
 record LoadedScript(
         String source,
@@ -23,7 +23,7 @@ record LoadedScript(
         Version version,
         Optional<FoundKit> kit,
         Optional<String> refusal,
-        boolean undecided) {
+        RefusedFile.Cause cause) {
 
     private static final int SHOWN = 12;
 
@@ -40,24 +40,32 @@ record LoadedScript(
     }
 
     static LoadedScript helper(String source, Path copy, Version version) {
-        return new LoadedScript(source, copy, version, Optional.empty(), Optional.empty(), false);
+        return new LoadedScript(source, copy, version, Optional.empty(), Optional.empty(), RefusedFile.Cause.FAULTY);
     }
 
     static LoadedScript kit(FoundKit kit, Path copy, Version version) {
-        return new LoadedScript(kit.source(), copy, version, Optional.of(kit), Optional.empty(), false);
+        return new LoadedScript(
+                kit.source(), copy, version, Optional.of(kit), Optional.empty(), RefusedFile.Cause.FAULTY);
     }
 
     static LoadedScript refused(String source, Path copy, Version version, String why) {
-        return new LoadedScript(source, copy, version, Optional.empty(), Optional.of(why), false);
+        return new LoadedScript(source, copy, version, Optional.empty(), Optional.of(why), RefusedFile.Cause.FAULTY);
     }
 
-    static LoadedScript undecided(String source, Path copy, Version version, String why) {
-        return new LoadedScript(source, copy, version, Optional.empty(), Optional.of(why + RefusedFile.RETRIED), true);
+    static LoadedScript undecided(String source, Path copy, Version version, LoadTimeoutException timeout) {
+        String why = timeout.getMessage() + "; loading it will be retried";
+        var cause = timeout.waitedForPython() ? RefusedFile.Cause.PYTHON_STARTING : RefusedFile.Cause.TIMED_OUT;
+        return new LoadedScript(source, copy, version, Optional.empty(), Optional.of(why), cause);
+    }
+
+    /** Whether another attempt with the same files may have a different result. */
+    boolean undecided() {
+        return cause != RefusedFile.Cause.FAULTY;
     }
 
     /** Whether it need not be read again for this version of its files. */
     boolean isStill(Version there) {
-        return !undecided && version.key().equals(there.key());
+        return !undecided() && version.key().equals(there.key());
     }
 
     /** Whether it neither is nor looks like a kit. */
@@ -74,7 +82,7 @@ record LoadedScript(
                 known,
                 kit.map(each -> current ? new FoundKit(each.kit(), each.source(), known.hash()) : each),
                 refusal,
-                undecided);
+                cause);
     }
 
     /** Keeps the last good version if there is none now. An entry that was a kit never silently becomes a helper. */
@@ -87,6 +95,6 @@ record LoadedScript(
         String stays =
                 "; the previous version stays in use (" + last.get().hash().substring(0, SHOWN) + ")";
         return new LoadedScript(
-                source, before == null ? copy : before.copy, version, last, Optional.of(why + stays), undecided);
+                source, before == null ? copy : before.copy, version, last, Optional.of(why + stays), cause);
     }
 }

@@ -2,7 +2,6 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.KitException;
 import io.genericark.kitclient.protocol.Python;
-import io.genericark.kitclient.protocol.RefusedFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -98,7 +97,12 @@ final class PythonContexts {
     }
 
     private static KitException notYet(String why, @Nullable Throwable cause) {
-        return new KitException(KitException.Kind.TRANSIENT, RefusedFile.PYTHON_NOT_STARTED, why, "", cause);
+        return new KitException(
+                KitException.Kind.TRANSIENT,
+                "Python did not start",
+                why,
+                "",
+                new LoadTimeoutException.PythonStartingException(cause));
     }
 
     /** A context with at most one file loaded. Used by one call at a time. */

@@ -143,7 +143,8 @@ public final class ScriptKits {
         unreadable.ifPresent(refused);
         loaded.values().forEach(each -> {
             each.kit().ifPresent(found);
-            each.refusal().ifPresent(why -> refused.accept(new RefusedFile(each.source(), why)));
+            each.refusal()
+                    .ifPresent(why -> refused.accept(new RefusedFile(each.source(), why, each.cause(), List.of())));
         });
     }
 

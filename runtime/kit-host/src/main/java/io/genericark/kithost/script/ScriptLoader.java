@@ -117,7 +117,7 @@ final class ScriptLoader {
                     .map(kit -> LoadedScript.kit(new FoundKit(kit, entry.toString(), version.hash()), copy, version))
                     .orElse(LoadedScript.helper(entry.toString(), copy, version));
         } catch (LoadTimeoutException e) {
-            return LoadedScript.undecided(entry.toString(), copy, version, String.valueOf(e.getMessage()));
+            return LoadedScript.undecided(entry.toString(), copy, version, e);
         } catch (RuntimeException e) {
             return LoadedScript.refused(entry.toString(), copy, version, String.valueOf(e.getMessage()));
         }
