@@ -11,7 +11,7 @@ package io.genericark.core;
 public record Diagnostic(Severity severity, Message title, String why, String next) {
     /** Of a title without a code only the text is stored, so only that is kept. */
     public Diagnostic {
-        if (!title.values().isEmpty() && title.parts().allMatch(part -> part.code() == null)) {
+        if (!title.values().isEmpty() && !title.hasCodes()) {
             title = Message.of(title.text());
         }
     }

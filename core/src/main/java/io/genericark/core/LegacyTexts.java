@@ -52,6 +52,7 @@ public final class LegacyTexts {
             case SILENT_SERVICE_STAYS ->
                 "no answer to quickCheck, and no other node is left to try, so it stays here: {}";
             case GIVEN_UP -> "{} of {} failed on {}: {}";
+            case SWITCHOVER_REQUESTED -> "switchover to {} requested: {}";
             case NOT_BACK_AFTER_DRILL -> "{} is not back on {}. Next: ark switchover {} --to {}";
             case PLAN_NOT_REHEARSED -> "its plan";
         };

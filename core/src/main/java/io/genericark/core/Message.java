@@ -60,6 +60,11 @@ public record Message(
         return Stream.of(codes).anyMatch(each -> each == code);
     }
 
+    /** True if it or any of its parts has a code. */
+    public boolean hasCodes() {
+        return parts().anyMatch(part -> part.code != null);
+    }
+
     /** Itself, its values, and theirs. */
     public Stream<Message> parts() {
         return Stream.concat(Stream.of(this), values.stream().flatMap(Message::parts));

@@ -29,6 +29,8 @@ public enum MessageCode {
     SILENT_SERVICE_STAYS("no answer to quickCheck, and no other node is left to try, so it stays here: {}"),
     GIVEN_UP("{} of {} failed on {}: {}"),
 
+    /** A reason without values is the text of a user. */
+    SWITCHOVER_REQUESTED("switchover to {} requested: {}"),
     NOT_BACK_AFTER_DRILL("{} is not back on {}. Next: ark switchover {} --to {}"),
     PLAN_NOT_REHEARSED("its plan");
 

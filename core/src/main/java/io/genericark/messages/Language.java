@@ -67,7 +67,7 @@ public enum Language {
             return message.text();
         }
         var typed = new UserTexts();
-        return typed.restore(japanese(structured(typed.hide(LegacyTexts.worded(message)))));
+        return typed.restore(japanese(structured(LegacyTexts.worded(typed.hide(message)))));
     }
 
     /** A text that ark has put together itself, and that begins with no words of a kit or a user. */

@@ -1,6 +1,7 @@
 package io.genericark.messages;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -11,8 +12,6 @@ import java.util.regex.Pattern;
  * meaning, and put back afterwards. For one message and one thread.
  */
 final class UserTexts {
-    private static final String WITH_REASON = "switchover to {} requested: {}";
-
     /** A stored text does not show where the reason ends: it is all the rest, unless the cluster has then chosen another node. */
     private static final Pattern REASON = Pattern.compile(
             "(?s)(switchover to [^ ]+ requested: |switchover of [^ ]+ to [^;]+? because of )(.+?)"
@@ -28,22 +27,22 @@ final class UserTexts {
 
     Message hide(Message message) {
         if (message.values().isEmpty()) {
-            return Message.of(hide(message.template()));
+            return message.code() == null ? Message.of(hide(message.template())) : message;
         }
         var template = message.template();
         var values = new ArrayList<Message>();
         var place = -1;
         for (var value : message.values()) {
             place = template.indexOf("{}", place + 1);
-            if (template.equals(WITH_REASON) && values.size() == 1) {
-                values.add(Message.of(reason(value.text())));
-            } else if (template.startsWith("'{}'", place - 1)) {
+            if (template.startsWith("'{}'", place - 1)
+                    || (message.is(MessageCode.SWITCHOVER_REQUESTED)
+                            && value.values().isEmpty())) {
                 values.add(Message.of(standIn(value.text())));
             } else {
                 values.add(hide(value));
             }
         }
-        return new Message(template, values);
+        return new Message(template, values, message.code());
     }
 
     String hide(String text) {

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LanguageTest {
@@ -17,7 +20,7 @@ class LanguageTest {
             strings = {"夜間作業 CHG-1234; node-a is lost", "in maintenance", "a is lost. Next: $1 {}", "drill 3; a is lost"
             })
     void aUsersReasonStaysAsItIs(String reason) {
-        var why = Message.of("switchover to {} requested: {}", "b", reason);
+        var why = Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", reason);
         var event = Message.of("{} moves to {}, epoch {}: {}", "web", "b", 2, why);
         var expected = "web を b へ移動します（エポック 2）: b へのスイッチオーバー要求: " + reason;
 
@@ -26,6 +29,27 @@ class LanguageTest {
         assertThat(JAPANESE.text("{} (by {})", event.text(), "alice")).isEqualTo(expected + "（実行者: alice）");
         assertThat(JAPANESE.ownText("switchover of web to b because of " + reason))
                 .isEqualTo("web のスイッチオーバー（b へ）。理由: " + reason);
+    }
+
+    @Test
+    void aUsersReasonStaysAsItIsEvenIfTheClusterGivesTheSame() {
+        var own = Message.of("scheduled for {}", "02:00");
+
+        assertThat(JAPANESE.text(Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", own.text())))
+                .endsWith(": scheduled for 02:00");
+        assertThat(JAPANESE.text(Message.of(MessageCode.SWITCHOVER_REQUESTED, "b", own)))
+                .doesNotContain("scheduled");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMessageWithACodeHasTheSameNumberAndTranslationInOtherWords(MessageCode code) {
+        var places = Message.of(code).template().split("\\{}", -1).length - 1;
+        var today = Message.of(code, Collections.nCopies(places, "x").toArray());
+        var reworded = new Message("in other words" + " {}".repeat(places), today.values(), code);
+
+        assertThat(JAPANESE.text(reworded)).isEqualTo(JAPANESE.text(today)).containsPattern("[^ -~]");
+        assertThat(MessageCatalogue.numberOf(reworded)).isEqualTo(MessageCatalogue.numberOf(today.text()));
     }
 
     @Test

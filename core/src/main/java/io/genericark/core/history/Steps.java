@@ -2,6 +2,7 @@ package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,29 +39,35 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
         return new Steps(all, leftOut + tooMany);
     }
 
-    /** The words of today, since another version may have other templates; or the code with the words of its values. */
     private static ClusterEvent asText(ClusterEvent event) {
-        var message = event.message();
-        var code = message.code();
         return new ClusterEvent(
                 event.index(),
                 event.atMillis(),
                 event.severity(),
                 event.subject(),
-                code == null
-                        ? shortened(message)
-                        : Message.of(
-                                code,
-                                message.values().stream().map(Steps::shortened).toArray()),
+                asText(event.message()),
                 event.by());
     }
 
-    private static Message shortened(Message message) {
-        var text = message.text();
+    /** The words of today, since another version may have other templates. Codes are kept with their values. */
+    private static Message asText(Message message) {
+        if (message.is(MessageCode.SWITCHOVER_REQUESTED)) {
+            return message; // as text, the cluster's own reason would pass for a user's
+        }
+        if (message.hasCodes()) {
+            return new Message(
+                    message.template(),
+                    message.values().stream().map(Steps::asText).toList(),
+                    message.code());
+        }
+        return Message.of(shortened(message.text()));
+    }
+
+    private static String shortened(String text) {
         if (text.length() <= LONGEST_TEXT) {
-            return Message.of(text);
+            return text;
         }
         var end = Character.isHighSurrogate(text.charAt(LONGEST_TEXT - 1)) ? LONGEST_TEXT - 1 : LONGEST_TEXT;
-        return Message.of(text.substring(0, end) + "...");
+        return text.substring(0, end) + "...";
     }
 }

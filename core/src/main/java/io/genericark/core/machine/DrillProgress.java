@@ -11,7 +11,6 @@ import io.genericark.core.drill.DrillCase;
 import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.drill.DrillStep;
-import io.genericark.core.drill.Drills;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.ClusterTransaction;
@@ -201,7 +200,8 @@ final class DrillProgress {
         try {
             ServiceCommands.switchover(
                     tx,
-                    new Command.Switchover(name, to, Drills.actor(run.drill().id())));
+                    new Command.Switchover(name, to, ""),
+                    Message.of("drill {}", run.drill().id()));
         } catch (RejectedException refused) {
             keep(run.with(run.drill().withLast(step -> step.noting(refused.refusal.message()))));
         }

@@ -1,6 +1,7 @@
 package io.genericark.core.machine;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
@@ -74,6 +75,11 @@ final class ServiceCommands {
     }
 
     static void switchover(ClusterTransaction tx, Command.Switchover c) {
+        switchover(tx, c, Message.of(c.reason()));
+    }
+
+    /** @param reason in place of the command's, which is always the text of a user */
+    public static void switchover(ClusterTransaction tx, Command.Switchover c, Message reason) {
         ResourceCommands.known(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
@@ -92,9 +98,9 @@ final class ServiceCommands {
                     "{}; to move the service there all the same, use --force",
                     health.verdict().about(c.to()));
         }
-        var why = c.reason().isBlank()
+        var why = reason.text().isBlank()
                 ? Message.of("switchover to {} requested", c.to())
-                : Message.of("switchover to {} requested: {}", c.to(), c.reason());
+                : Message.of(MessageCode.SWITCHOVER_REQUESTED, c.to(), reason);
         tx.placement(hierarchy, placement.cleared(c.to()).releasing(c.to(), why, tx.atMillis));
         AutomaticSwitchback.chosen(tx, hierarchy, c.to());
         Handovers.chosen(tx, hierarchy, c.to());
