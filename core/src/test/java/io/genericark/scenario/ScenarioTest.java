@@ -2,7 +2,6 @@ package io.genericark.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.testing.RewordedCore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +11,6 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -38,18 +35,6 @@ class ScenarioTest {
                 .toList();
     }
 
-    @Test
-    @Tag("ci")
-    void everyScenarioDecidesAsBeforeWhenEveryMessageIsReworded() throws Exception {
-        var reworded = new RewordedCore().copyOf(Replay.class);
-
-        assertThat(files())
-                .isNotEmpty()
-                .allSatisfy(file -> assertThat(file).hasContent(RewordedCore.plain(reworded.apply(read(file)))));
-        var first = read(files().getFirst());
-        assertThat(reworded.apply(first)).as("it has other words").isNotEqualTo(first);
-    }
-
     static final class Replay implements UnaryOperator<String> {
         @Override
         public String apply(String scenario) {
@@ -57,7 +42,7 @@ class ScenarioTest {
         }
     }
 
-    private static List<Path> files() throws IOException {
+    static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(SCENARIOS)) {
             return files.filter(f -> f.toString().endsWith(".txt")).sorted().toList();
         }

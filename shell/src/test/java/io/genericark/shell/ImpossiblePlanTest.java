@@ -86,6 +86,16 @@ class ImpossiblePlanTest {
     }
 
     @Test
+    void whyListsNoEventsOfANameThatOnlyBeginsLikeTheNodes() {
+        ark("resource", "create", "node-b10", "--kit", "web.sh", "--param", "port=81");
+
+        assertThat(ark("events").out()).contains("node-b10");
+        assertThat(ark("why", "node-b").out())
+                .contains("web is in service on node-b")
+                .doesNotContain("node-b10");
+    }
+
+    @Test
     void aNodeWithoutQuorumSaysThatItHasStoppedWhatItHad() {
         cluster.loseQuorum();
         assertThat(ark("why", "web").out())
