@@ -193,20 +193,21 @@ final class Director {
     }
 
     /**
-     * {@code nodes a b w:witness [store] [osu] [timing fast]}: all start now, and {@code store} is a voter. {@code cluster ...}: no node runs,
+     * {@code nodes a b w:witness [store] [osu] [format 6] [timing fast]}: all start now, and {@code store} is a voter. {@code cluster ...}: no node runs,
      * all have joined.
      */
     private void nodes(Words w, Cast cast) {
         var members = new TreeMap<NodeId, NodeRole>();
-        while (!w.isEmpty() && !List.of("timing", "store", "osu").contains(w.peek())) {
+        while (!w.isEmpty() && !List.of("timing", "store", "osu", "format").contains(w.peek())) {
             var at = w.next().split(":", -1);
             members.put(new NodeId(at[0]), at.length > 1 ? w.constant(NodeRole.class, at[1]) : NodeRole.VOTER);
         }
         var store = w.takes("store");
         stage.quorumLoss = w.takes("osu") ? QuorumLoss.REMOVE : QuorumLoss.RELEASE;
+        var level = w.takes("format") ? Integer.parseInt(w.next()) : FormatLevels.NEWEST;
         var timing = w.takes("timing") ? timing(w) : Timing.DEFAULT;
         stage.trace.volume(Trace.Volume.QUIET);
-        stage.log.commit(new Command.Form("test", timing, members, 0, FormatLevels.NEWEST), "admin");
+        stage.log.commit(new Command.Form("test", timing, members, 0, level), "admin");
         if (store) {
             stage.log.commit(new Command.AddStore("store", StoreTiming.DEFAULT), "admin");
         }

@@ -1,5 +1,6 @@
 package io.genericark.simulation;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
@@ -47,6 +48,11 @@ final class ReplicatedLog {
 
     /** A node, or an operator at that node, submits a command. */
     void propose(NodeId from, Command command) {
+        // as a node does: during an upgrade it refuses what the earlier version cannot read
+        var level = newest().formatLevel();
+        if (level < FormatLevels.NEWEST && !(command instanceof Command.FinishUpgrade) && FormatLevels.of(command) > level) {
+            return;
+        }
         var calm = world.isCalm();
         if (!reachesLeader(from) || (!calm && chance(command).happens(0.02))) {
             return;

@@ -105,9 +105,15 @@ class SimulationTest {
         }
     }
 
+    private static World world(long seed, Trace trace) {
+        var world = new World(Plan.of(seed), Safeguard.ALL, trace);
+        world.firstFormatLevel = FormatUpgrade.firstLevel(seed);
+        return world;
+    }
+
     /** Empty when every promise held. */
     private static String failureOf(long seed) {
-        var world = new World(Plan.of(seed), Safeguard.ALL, Trace.none());
+        var world = world(seed, Trace.none());
         try {
             world.run();
             COUNT.held(world.steps);
@@ -120,7 +126,7 @@ class SimulationTest {
 
     private static void replay(long seed) {
         var trace = Trace.full();
-        var world = new World(Plan.of(seed), Safeguard.ALL, trace);
+        var world = world(seed, trace);
         try {
             world.run();
             COUNT.held(world.steps);

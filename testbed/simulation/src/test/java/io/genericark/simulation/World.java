@@ -72,6 +72,9 @@ final class World {
     /** Whether nodes fall behind after each answer of a kit, merge what waits, and send their reports in batches. */
     boolean backlogs;
 
+    /** Below the newest level, the run is a {@link FormatUpgrade}. */
+    int firstFormatLevel = FormatLevels.NEWEST;
+
     /** Whether one resource has a {@link ReplicatedDisk}. */
     boolean replicated;
 
@@ -168,6 +171,7 @@ final class World {
         health.start();
         new ExitingProcesses(this).start();
         RepairRequests.schedule(this);
+        FormatUpgrade.schedule(this);
         if (replicated && database == null) {
             new ReplicatedDisk(this).start();
         }
@@ -194,7 +198,7 @@ final class World {
     private void form() {
         var members = new TreeMap<NodeId, NodeRole>();
         machines.keySet().stream().limit(plan.nodes()).forEach(id -> members.put(id, NodeRole.VOTER));
-        submit(new Command.Form("simulated", plan.timing(), members, 0, FormatLevels.NEWEST));
+        submit(new Command.Form("simulated", plan.timing(), members, 0, firstFormatLevel));
         var storeTiming = store.plan().timing();
         if (storeTiming != null) {
             submit(new Command.AddStore("store", storeTiming));
