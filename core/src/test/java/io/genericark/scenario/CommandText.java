@@ -58,6 +58,7 @@ final class CommandText {
     static @Nullable Command read(String verb, Words w) {
         return switch (verb) {
             case "restore" -> new Command.Restore(tag(w), w.takes("on") ? node(w) : null, kitOverride(w));
+            case "finish-upgrade" -> new Command.FinishUpgrade(Integer.parseInt(w.next()), new TreeSet<>());
             case "remove" -> new Command.Remove(tag(w));
             case "switchover" -> switchover(w);
             case "schedule" -> schedule(w);

@@ -32,7 +32,8 @@ final class FormatUpgrade {
             world.machines().stream()
                     .filter(Machine::isUp)
                     .findFirst()
-                    .ifPresent(at -> world.log.propose(at.id, new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>())));
+                    .ifPresent(at ->
+                            world.log.propose(at.id, new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>())));
             world.agenda.in(2_000_000_000L, () -> finish(world));
         }
     }

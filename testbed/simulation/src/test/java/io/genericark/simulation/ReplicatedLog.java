@@ -50,7 +50,9 @@ final class ReplicatedLog {
     void propose(NodeId from, Command command) {
         // as a node does: during an upgrade it refuses what the earlier version cannot read
         var level = newest().formatLevel();
-        if (level < FormatLevels.NEWEST && !(command instanceof Command.FinishUpgrade) && FormatLevels.of(command) > level) {
+        if (level < FormatLevels.NEWEST
+                && !(command instanceof Command.FinishUpgrade)
+                && FormatLevels.of(command) > level) {
             return;
         }
         var calm = world.isCalm();
