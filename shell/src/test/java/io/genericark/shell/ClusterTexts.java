@@ -102,14 +102,14 @@ final class ClusterTexts {
 
     /** The messages that have no values. {@link MessageCatalogueTest} checks the others. */
     static List<Text> phrases() {
-        return arguments("/(core|shell)/src/", "Message\\.of|page\\.say", 0, 0).stream()
+        return arguments("/(core|shell|shell/[a-z]+)/src/", "Message\\.of|page\\.say", 0, 0).stream()
                 .filter(each -> !each.text().contains("{}") && !each.text().contains(SourceTexts.VALUE))
                 .toList();
     }
 
     /** The literals of core, runtime and shell, and the texts that they put together with a plus sign. */
     static List<Text> concatenations() {
-        return SOURCES.concatenations("/(core|runtime/[-a-z]+|shell)/src/");
+        return SOURCES.concatenations("/(core|runtime/[-a-z]+|shell|shell/[a-z]+)/src/");
     }
 
     /** The events in the traces of the golden scenarios. */
