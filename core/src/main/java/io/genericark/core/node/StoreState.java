@@ -3,6 +3,7 @@ package io.genericark.core.node;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.StoreVote;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,106 +116,62 @@ public record StoreState(
     }
 
     public StoreState with(Writability next) {
-        return new StoreState(
-                firstIncarnation,
-                seen,
-                writtenNanos,
-                leasedNanos,
-                resumedNanos,
-                acknowledged,
-                leavingNanos,
-                contact,
-                next);
+        return changed(copy -> copy.writability = next);
     }
 
     public StoreState with(Observation next) {
-        return new StoreState(
-                firstIncarnation,
-                next,
-                writtenNanos,
-                leasedNanos,
-                resumedNanos,
-                acknowledged,
-                leavingNanos,
-                contact,
-                writability);
+        return changed(copy -> copy.seen = next);
     }
 
     public StoreState with(Streak rounds) {
-        return new StoreState(
-                firstIncarnation,
-                seen,
-                writtenNanos,
-                leasedNanos,
-                resumedNanos,
-                rounds,
-                leavingNanos,
-                contact,
-                writability);
+        return changed(copy -> copy.acknowledged = rounds);
     }
 
     public StoreState with(Contact next) {
-        return new StoreState(
-                firstIncarnation,
-                seen,
-                writtenNanos,
-                leasedNanos,
-                resumedNanos,
-                acknowledged,
-                leavingNanos,
-                next,
-                writability);
+        return changed(copy -> copy.contact = next);
     }
 
     public StoreState written(long nanos) {
-        return new StoreState(
-                firstIncarnation,
-                seen,
-                nanos,
-                leasedNanos,
-                resumedNanos,
-                acknowledged,
-                leavingNanos,
-                contact,
-                writability);
+        return changed(copy -> copy.writtenNanos = nanos);
     }
 
     public StoreState leased(long nanos) {
-        return new StoreState(
-                firstIncarnation,
-                seen,
-                writtenNanos,
-                nanos,
-                resumedNanos,
-                acknowledged,
-                leavingNanos,
-                contact,
-                writability);
+        return changed(copy -> copy.leasedNanos = nanos);
     }
 
     public StoreState resumed(long nanos) {
-        return new StoreState(
-                firstIncarnation,
-                seen,
-                writtenNanos,
-                leasedNanos,
-                nanos,
-                acknowledged,
-                leavingNanos,
-                contact,
-                writability);
+        return changed(copy -> copy.resumedNanos = nanos);
     }
 
     public StoreState leaving(long nanos) {
+        return changed(copy -> copy.leavingNanos = nanos);
+    }
+
+    private StoreState changed(Consumer<Draft> change) {
+        var copy = new Draft();
+        change.accept(copy);
         return new StoreState(
-                firstIncarnation,
-                seen,
-                writtenNanos,
-                leasedNanos,
-                resumedNanos,
-                acknowledged,
-                nanos,
-                contact,
-                writability);
+                copy.firstIncarnation,
+                copy.seen,
+                copy.writtenNanos,
+                copy.leasedNanos,
+                copy.resumedNanos,
+                copy.acknowledged,
+                copy.leavingNanos,
+                copy.contact,
+                copy.writability);
+    }
+
+    /** The components, to be changed by name. */
+    private final class Draft {
+        private long firstIncarnation = firstIncarnation();
+        private @Nullable Observation seen = seen();
+        private long writtenNanos = writtenNanos();
+        private long leasedNanos = leasedNanos();
+        private long resumedNanos = resumedNanos();
+        private Streak acknowledged = acknowledged();
+        private long leavingNanos = leavingNanos();
+        private Contact contact = contact();
+        private Writability writability = writability();
     }
 }

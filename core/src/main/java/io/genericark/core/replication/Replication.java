@@ -4,6 +4,7 @@ import io.genericark.core.NodeId;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,48 +79,15 @@ public record Replication(
     }
 
     public Replication with(ReplicationPolicy next) {
-        return new Replication(
-                next,
-                primary,
-                term,
-                version,
-                floor,
-                acknowledgers,
-                witnesses,
-                report,
-                reportedMillis,
-                rebuilds,
-                election);
+        return changed(copy -> copy.policy = next);
     }
 
     public Replication with(@Nullable Election next) {
-        return new Replication(
-                policy,
-                primary,
-                term,
-                version,
-                floor,
-                acknowledgers,
-                witnesses,
-                report,
-                reportedMillis,
-                rebuilds,
-                next);
+        return changed(copy -> copy.election = next);
     }
 
     public Replication rebuilding(SortedMap<NodeId, Long> next) {
-        return new Replication(
-                policy,
-                primary,
-                term,
-                version,
-                floor,
-                acknowledgers,
-                witnesses,
-                report,
-                reportedMillis,
-                next,
-                election);
+        return changed(copy -> copy.rebuilds = next);
     }
 
     /** A new primary, which is told to wait for what {@code expected} names. */
@@ -129,37 +97,56 @@ public record Replication(
     }
 
     public Replication reported(PrimaryReport next, long index, long atMillis) {
-        return new Replication(
-                policy,
-                primary,
-                term,
-                index,
-                floor,
-                acknowledgers,
-                witnesses,
-                next,
-                Math.max(1, atMillis),
-                rebuilds,
-                election);
+        return changed(copy -> {
+            copy.version = index;
+            copy.report = next;
+            copy.reportedMillis = Math.max(1, atMillis);
+        });
     }
 
     public Replication telling(Acknowledgers next, long index) {
-        return new Replication(
-                policy, primary, term, index, floor, next, witnesses, report, reportedMillis, rebuilds, election);
+        return changed(copy -> {
+            copy.version = index;
+            copy.acknowledgers = next;
+        });
     }
 
     public Replication promising(@Nullable Position newFloor, Acknowledgers next) {
+        return changed(copy -> {
+            copy.floor = newFloor;
+            copy.witnesses = next;
+        });
+    }
+
+    private Replication changed(Consumer<Draft> change) {
+        var copy = new Draft();
+        change.accept(copy);
         return new Replication(
-                policy,
-                primary,
-                term,
-                version,
-                newFloor,
-                acknowledgers,
-                next,
-                report,
-                reportedMillis,
-                rebuilds,
-                election);
+                copy.policy,
+                copy.primary,
+                copy.term,
+                copy.version,
+                copy.floor,
+                copy.acknowledgers,
+                copy.witnesses,
+                copy.report,
+                copy.reportedMillis,
+                copy.rebuilds,
+                copy.election);
+    }
+
+    /** The components, to be changed by name. */
+    private final class Draft {
+        private ReplicationPolicy policy = policy();
+        private @Nullable NodeId primary = primary();
+        private long term = term();
+        private long version = version();
+        private @Nullable Position floor = floor();
+        private Acknowledgers acknowledgers = acknowledgers();
+        private Acknowledgers witnesses = witnesses();
+        private PrimaryReport report = report();
+        private long reportedMillis = reportedMillis();
+        private SortedMap<NodeId, Long> rebuilds = rebuilds();
+        private @Nullable Election election = election();
     }
 }

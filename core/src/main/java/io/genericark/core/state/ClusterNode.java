@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * One node, as committed.
@@ -70,63 +71,39 @@ public record ClusterNode(
     }
 
     public ClusterNode with(MembershipState next, Message why, long atMillis) {
-        return new ClusterNode(
-                id,
-                role,
-                mode,
-                next,
-                incarnation,
-                joinedAtMillis,
-                suspicions,
-                problems,
-                leftovers,
-                why,
-                atMillis,
-                health);
+        return changed(copy -> {
+            copy.presence = next;
+            copy.cause = why;
+            copy.sinceMillis = atMillis;
+        });
     }
 
     public ClusterNode joined(long newIncarnation, Message why, long atMillis) {
-        return new ClusterNode(
-                id,
-                role,
-                mode,
-                MembershipState.JOINED,
-                newIncarnation,
-                atMillis,
-                new TreeMap<>(),
-                problems,
-                leftovers,
-                why,
-                atMillis,
-                health.restarted());
+        return changed(copy -> {
+            copy.presence = MembershipState.JOINED;
+            copy.incarnation = newIncarnation;
+            copy.joinedAtMillis = atMillis;
+            copy.suspicions = new TreeMap<>();
+            copy.cause = why;
+            copy.sinceMillis = atMillis;
+            copy.health = health.restarted();
+        });
     }
 
     public ClusterNode with(NodeMode next) {
-        return with(next, suspicions, problems, leftovers);
+        return changed(copy -> copy.mode = next);
     }
 
     public ClusterNode with(NodeId author, Suspicion word) {
-        return with(mode, SortedMaps.with(suspicions, author, word), problems, leftovers);
+        return changed(copy -> copy.suspicions = SortedMaps.with(suspicions, author, word));
     }
 
     public ClusterNode withoutWordsOf(NodeId author) {
-        return with(mode, SortedMaps.without(suspicions, author), problems, leftovers);
+        return changed(copy -> copy.suspicions = SortedMaps.without(suspicions, author));
     }
 
     public ClusterNode with(NodeHealth next) {
-        return new ClusterNode(
-                id,
-                role,
-                mode,
-                presence,
-                incarnation,
-                joinedAtMillis,
-                suspicions,
-                problems,
-                leftovers,
-                cause,
-                sinceMillis,
-                next);
+        return changed(copy -> copy.health = next);
     }
 
     /** How a node begins the problem that a rehearsal of this resource has found. */
@@ -135,36 +112,50 @@ public record ClusterNode(
     }
 
     public ClusterNode having(List<Diagnostic> found) {
-        return with(mode, suspicions, found, leftovers);
+        return changed(copy -> copy.problems = found);
     }
 
     public ClusterNode leaving(SortedMap<Tag, UnreleasedResource> left) {
-        return with(mode, suspicions, problems, left);
-    }
-
-    private ClusterNode with(
-            NodeMode newMode,
-            SortedMap<NodeId, Suspicion> words,
-            List<Diagnostic> found,
-            SortedMap<Tag, UnreleasedResource> left) {
-        return new ClusterNode(
-                id,
-                role,
-                newMode,
-                presence,
-                incarnation,
-                joinedAtMillis,
-                words,
-                found,
-                left,
-                cause,
-                sinceMillis,
-                health);
+        return changed(copy -> copy.leftovers = left);
     }
 
     /** True when it could not release this resource, and nothing has shown since that the resource does not run there. */
     public boolean mayRun(Tag tag) {
         var leftover = leftovers.get(tag);
         return leftover != null && leftover.mayRun();
+    }
+
+    private ClusterNode changed(Consumer<Draft> change) {
+        var copy = new Draft();
+        change.accept(copy);
+        return new ClusterNode(
+                copy.id,
+                copy.role,
+                copy.mode,
+                copy.presence,
+                copy.incarnation,
+                copy.joinedAtMillis,
+                copy.suspicions,
+                copy.problems,
+                copy.leftovers,
+                copy.cause,
+                copy.sinceMillis,
+                copy.health);
+    }
+
+    /** The components, to be changed by name. */
+    private final class Draft {
+        private NodeId id = id();
+        private NodeRole role = role();
+        private NodeMode mode = mode();
+        private MembershipState presence = presence();
+        private long incarnation = incarnation();
+        private long joinedAtMillis = joinedAtMillis();
+        private SortedMap<NodeId, Suspicion> suspicions = suspicions();
+        private List<Diagnostic> problems = problems();
+        private SortedMap<Tag, UnreleasedResource> leftovers = leftovers();
+        private Message cause = cause();
+        private long sinceMillis = sinceMillis();
+        private NodeHealth health = health();
     }
 }

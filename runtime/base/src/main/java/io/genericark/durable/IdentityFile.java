@@ -34,7 +34,7 @@ public final class IdentityFile {
             requireSame("cluster", stored.clusterId(), clusterId);
             previous = stored.incarnation();
         }
-        NodeIdentity identity = new NodeIdentity(nodeName, clusterId, Incarnation.next(previous, wallMillis));
+        NodeIdentity identity = new NodeIdentity(nodeName, clusterId, incarnationAfter(previous, wallMillis));
         file.replace(JSON.writeValueAsBytes(identity));
         return identity;
     }
@@ -51,5 +51,13 @@ public final class IdentityFile {
         } catch (JacksonException e) {
             throw new DamagedRecordException(file.path(), Damage.UNREADABLE_CONTENT, e.getOriginalMessage());
         }
+    }
+
+    /**
+     * The number after {@code previous}: always larger, and not below the wall clock, so that a node that lost its
+     * state directory still comes back with a number that its peers have not seen.
+     */
+    private static long incarnationAfter(long previous, long wallMillis) {
+        return Math.max(Math.addExact(previous, 1), wallMillis);
     }
 }

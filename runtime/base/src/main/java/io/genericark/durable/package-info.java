@@ -8,7 +8,7 @@
  *   <li>{@link io.genericark.durable.ReadResult}: what a read finds, present or absent. A damaged file is neither: it is a
  *       {@link io.genericark.durable.DamagedRecordException}, and nothing here ever resets one.
  *   <li>{@link io.genericark.durable.NodeIdentity} and {@link io.genericark.durable.IdentityFile}: the record of the
- *       node itself; {@link io.genericark.durable.Incarnation}: its next number, persisted before it is used.
+ *       node itself, and its incarnation, persisted before it is used.
  *   <li>{@link io.genericark.durable.LogOwnership} and {@link io.genericark.durable.FormationFile}: whose consensus log the
  *       directory holds, and whether it has lost one.
  *   <li>{@link io.genericark.durable.MachineFile}: the machine that the directory belongs to.

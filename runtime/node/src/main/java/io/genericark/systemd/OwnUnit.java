@@ -1,6 +1,7 @@
 package io.genericark.systemd;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.process.linux.SystemdTimeSpan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,12 +26,6 @@ public record OwnUnit(Path runDir, Duration handover) {
                     + "MemoryMax,MemoryHigh,CPUQuotaPerSecUSec,Restart";
     private static final String SERVICE = ".service";
     private static final Pattern USERS_MANAGER = Pattern.compile("user@[0-9]+\\.service");
-    private static final Pattern TIME = Pattern.compile("([0-9]+)(us|ms|s|min)");
-    private static final Map<String, Duration> UNITS = Map.of(
-            "us", Duration.ofNanos(1_000),
-            "ms", Duration.ofMillis(1),
-            "s", Duration.ofSeconds(1),
-            "min", Duration.ofMinutes(1));
 
     /** Asks systemd; nothing is wrong where it has not started this process. Blocks for a few seconds at most. */
     public List<Diagnostic> problems(Systemctl systemctl) {
@@ -121,7 +115,7 @@ public record OwnUnit(Path runDir, Duration handover) {
                             + ", but services that keep running in maintenance have their files there",
                     next(unit, "RuntimeDirectoryPreserve=yes")));
         }
-        var limit = time(settings.getOrDefault("TimeoutStopUSec", ""));
+        var limit = SystemdTimeSpan.parse(settings.getOrDefault("TimeoutStopUSec", ""));
         if (settings.getOrDefault("NotifyAccess", "none").equals("none")
                 && limit.filter(l -> l.compareTo(handover) < 0).isPresent()) {
             problems.add(Diagnostic.warning(
@@ -160,19 +154,5 @@ public record OwnUnit(Path runDir, Duration handover) {
             }
         }
         return false;
-    }
-
-    /** Reads such as {@code 1min 30s}; anything longer than minutes, and {@code infinity}, is no limit here. */
-    private static Optional<Duration> time(String text) {
-        var sum = Duration.ZERO;
-        for (var part : text.split(" ", -1)) {
-            var matcher = TIME.matcher(part);
-            var unit = matcher.matches() ? UNITS.get(String.valueOf(matcher.group(2))) : null;
-            if (unit == null) {
-                return Optional.empty();
-            }
-            sum = sum.plus(unit.multipliedBy(Long.parseLong(String.valueOf(matcher.group(1)))));
-        }
-        return Optional.of(sum);
     }
 }

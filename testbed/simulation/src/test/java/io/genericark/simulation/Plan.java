@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * What one seed means: the size of the cluster and its faults.
@@ -143,231 +144,79 @@ record Plan(
 
     /** Two voters, which have a store as the third one. There is more time for faults, because the store's leases are long. */
     Plan pair(Timing itsTiming) {
-        return new Plan(
-                seed,
-                2,
-                0,
-                hierarchies,
-                itsTiming,
-                60_000,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                driftPpm,
-                kitGapMillis,
-                pauseGapMillis,
-                slowReleaseMillionths,
-                0,
-                maintenanceGapMillis);
+        return changed(copy -> {
+            copy.nodes = 2;
+            copy.spares = 0;
+            copy.timing = itsTiming;
+            copy.faultsMillis = 60_000;
+            copy.diskGapMillis = 0;
+        });
     }
 
     /** The same cluster, with these faults only. */
     Plan only(Map<Fault, Integer> faults, long meanGapMillis) {
-        return new Plan(
-                seed,
-                nodes,
-                spares,
-                hierarchies,
-                timing,
-                faultsMillis,
-                meanGapMillis,
-                faults,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                driftPpm,
-                kitGapMillis,
-                pauseGapMillis,
-                slowReleaseMillionths,
-                diskGapMillis,
-                maintenanceGapMillis);
+        return changed(copy -> {
+            copy.gapMillis = meanGapMillis;
+            copy.weights = faults;
+        });
     }
 
     /** A cluster with this many voters, one hierarchy, and clocks that differ as much as the timing allows. */
     Plan small(int voters, Timing itsTiming) {
-        return new Plan(
-                seed,
-                voters,
-                0,
-                1,
-                itsTiming,
-                faultsMillis,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                itsTiming.driftPpm(),
-                kitGapMillis,
-                pauseGapMillis,
-                slowReleaseMillionths,
-                diskGapMillis,
-                maintenanceGapMillis);
+        return changed(copy -> {
+            copy.nodes = voters;
+            copy.spares = 0;
+            copy.hierarchies = 1;
+            copy.timing = itsTiming;
+            copy.driftPpm = itsTiming.driftPpm();
+        });
     }
 
     /** An operator with one frequent kind of command, and a log in which many commands are late. */
     Plan busy(Operator.Habit itsHabit, long itsGapMillis, int itsLateMillionths) {
-        return around(itsLateMillionths, late, kitTroubleMillionths, itsGapMillis, itsHabit, kitGapMillis);
+        return changed(copy -> {
+            copy.lateMillionths = itsLateMillionths;
+            copy.operatorGapMillis = itsGapMillis;
+            copy.habit = itsHabit;
+        });
     }
 
     /** Every join is committed late. */
     Plan lateJoins() {
-        return around(1_000_000, Late.JOINS, kitTroubleMillionths, operatorGapMillis, habit, kitGapMillis);
+        return changed(copy -> {
+            copy.lateMillionths = 1_000_000;
+            copy.late = Late.JOINS;
+        });
     }
 
     /** Kits change at this interval; with 0 no kit-host reports its kits. */
     Plan kits(long itsKitGapMillis) {
-        return around(lateMillionths, late, kitTroubleMillionths, operatorGapMillis, habit, itsKitGapMillis);
+        return changed(copy -> copy.kitGapMillis = itsKitGapMillis);
     }
 
     /** This share of kit actions does not simply succeed. */
     Plan troubled(int millionths) {
-        return around(lateMillionths, late, millionths, operatorGapMillis, habit, kitGapMillis);
+        return changed(copy -> copy.kitTroubleMillionths = millionths);
     }
 
     /** Machines are paused at this interval; with 0 never. */
     Plan pauses(long itsPauseGapMillis) {
-        return new Plan(
-                seed,
-                nodes,
-                spares,
-                hierarchies,
-                timing,
-                faultsMillis,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                driftPpm,
-                kitGapMillis,
-                itsPauseGapMillis,
-                slowReleaseMillionths,
-                diskGapMillis,
-                maintenanceGapMillis);
+        return changed(copy -> copy.pauseGapMillis = itsPauseGapMillis);
     }
 
     /** Disks are replaced at this interval; with 0 never. */
     Plan disks(long itsDiskGapMillis) {
-        return new Plan(
-                seed,
-                nodes,
-                spares,
-                hierarchies,
-                timing,
-                faultsMillis,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                driftPpm,
-                kitGapMillis,
-                pauseGapMillis,
-                slowReleaseMillionths,
-                itsDiskGapMillis,
-                maintenanceGapMillis);
+        return changed(copy -> copy.diskGapMillis = itsDiskGapMillis);
     }
 
     /** Parameters and maintenance modes change at this interval; with 0 never. */
     Plan maintained(long itsMaintenanceGapMillis) {
-        return new Plan(
-                seed,
-                nodes,
-                spares,
-                hierarchies,
-                timing,
-                faultsMillis,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                driftPpm,
-                kitGapMillis,
-                pauseGapMillis,
-                slowReleaseMillionths,
-                diskGapMillis,
-                itsMaintenanceGapMillis);
+        return changed(copy -> copy.maintenanceGapMillis = itsMaintenanceGapMillis);
     }
 
     /** This share of resources takes longer to release than the fence budget. */
     Plan slowReleases(int millionths) {
-        return new Plan(
-                seed,
-                nodes,
-                spares,
-                hierarchies,
-                timing,
-                faultsMillis,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                lateMillionths,
-                late,
-                kitTroubleMillionths,
-                operatorGapMillis,
-                habit,
-                driftPpm,
-                kitGapMillis,
-                pauseGapMillis,
-                millionths,
-                diskGapMillis,
-                maintenanceGapMillis);
-    }
-
-    /** The same cluster and faults, with another log, other kits or another operator. */
-    private Plan around(
-            int itsLateMillionths, Late itsLate, int trouble, long itsGapMillis, Operator.Habit itsHabit, long kitGap) {
-        return new Plan(
-                seed,
-                nodes,
-                spares,
-                hierarchies,
-                timing,
-                faultsMillis,
-                gapMillis,
-                weights,
-                lossMillionths,
-                delayMillis,
-                itsLateMillionths,
-                itsLate,
-                trouble,
-                itsGapMillis,
-                itsHabit,
-                driftPpm,
-                kitGap,
-                pauseGapMillis,
-                slowReleaseMillionths,
-                diskGapMillis,
-                maintenanceGapMillis);
+        return changed(copy -> copy.slowReleaseMillionths = millionths);
     }
 
     /** All faults, each as often as its weight says. */
@@ -379,5 +228,57 @@ record Plan(
             }
         }
         return urn;
+    }
+
+    private Plan changed(Consumer<Draft> change) {
+        var copy = new Draft();
+        change.accept(copy);
+        return new Plan(
+                copy.seed,
+                copy.nodes,
+                copy.spares,
+                copy.hierarchies,
+                copy.timing,
+                copy.faultsMillis,
+                copy.gapMillis,
+                copy.weights,
+                copy.lossMillionths,
+                copy.delayMillis,
+                copy.lateMillionths,
+                copy.late,
+                copy.kitTroubleMillionths,
+                copy.operatorGapMillis,
+                copy.habit,
+                copy.driftPpm,
+                copy.kitGapMillis,
+                copy.pauseGapMillis,
+                copy.slowReleaseMillionths,
+                copy.diskGapMillis,
+                copy.maintenanceGapMillis);
+    }
+
+    /** The components, to be changed by name. */
+    private final class Draft {
+        private long seed = seed();
+        private int nodes = nodes();
+        private int spares = spares();
+        private int hierarchies = hierarchies();
+        private Timing timing = timing();
+        private long faultsMillis = faultsMillis();
+        private long gapMillis = gapMillis();
+        private Map<Fault, Integer> weights = weights();
+        private int lossMillionths = lossMillionths();
+        private int delayMillis = delayMillis();
+        private int lateMillionths = lateMillionths();
+        private Late late = late();
+        private int kitTroubleMillionths = kitTroubleMillionths();
+        private long operatorGapMillis = operatorGapMillis();
+        private Operator.Habit habit = habit();
+        private long driftPpm = driftPpm();
+        private long kitGapMillis = kitGapMillis();
+        private long pauseGapMillis = pauseGapMillis();
+        private int slowReleaseMillionths = slowReleaseMillionths();
+        private long diskGapMillis = diskGapMillis();
+        private long maintenanceGapMillis = maintenanceGapMillis();
     }
 }

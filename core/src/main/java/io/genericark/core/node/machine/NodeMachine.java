@@ -11,7 +11,10 @@ import io.genericark.core.node.StepResult;
 import io.genericark.core.node.lease.FailureDetector;
 import io.genericark.core.node.lease.StoreLease;
 import io.genericark.core.node.resources.ResourceReconciler;
+import io.genericark.core.placement.Countdown;
+import io.genericark.core.resource.Policy;
 import io.genericark.core.state.Scope;
+import java.util.TreeMap;
 
 /**
  * What one node does: a pure function from its view, an event and the time to the next view and its effects.
@@ -51,7 +54,7 @@ public final class NodeMachine {
         RetryTimers.pass(nodeStep);
         ReleaseTimers.pass(nodeStep);
         FencingDuty.pass(nodeStep);
-        CountdownTimers.pass(nodeStep);
+        runCountdowns(nodeStep);
         reportKits(nodeStep);
         forgetOldQuestions(nodeStep);
         nodeStep.actions = ActionIndex.after(nodeStep);
@@ -70,5 +73,19 @@ public final class NodeMachine {
     /** What is still needed was repeated since. */
     private static void forgetOldQuestions(NodeStep nodeStep) {
         nodeStep.asked = nodeStep.asked.after(nodeStep.now - 20 * nodeStep.retryNanos() - 1);
+    }
+
+    /** Times the decisions that wait, and reports when each is due; see {@link Countdown}. */
+    private static void runCountdowns(NodeStep step) {
+        var before = new TreeMap<>(step.countdowns);
+        step.countdowns.clear();
+        step.cluster.policies().countdowns().forEach((tag, countdown) -> {
+            var nanos = Math.clamp(countdown.millis(), 0, Policy.LONGEST_MILLIS) * 1_000_000;
+            var until = before.getOrDefault(countdown, step.now + nanos);
+            step.countdowns.put(countdown, until);
+            if (step.now >= until && step.isCurrent() && ReleaseTimers.speaks(step, step.cluster.placementOf(tag))) {
+                step.ask(new Command.CountdownOver(step.self, step.incarnation, tag, countdown.since()));
+            }
+        });
     }
 }

@@ -4,7 +4,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.Children;
-import java.math.BigDecimal;
+import io.genericark.process.linux.SystemdTimeSpan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,11 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * How long systemd lets a unit start and stop. Source: systemd.service(5) and, for the format, systemd.time(7).
+ * How long systemd lets a unit start and stop. Source: systemd.service(5).
  *
  * @param start from {@code TimeoutStartSec}; empty for no limit
  * @param stop from {@code TimeoutStopSec}, which each command for stopping has for itself, and then the processes; empty for no limit
@@ -37,15 +35,6 @@ record UnitTimeouts(Optional<Duration> start, Optional<Duration> stop) {
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     private static final Duration QUERY = Duration.ofSeconds(10);
-    private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)([a-z]+)");
-    private static final Map<String, Duration> UNITS = Map.of(
-            "us", Duration.ofNanos(1_000),
-            "ms", Duration.ofMillis(1),
-            "s", Duration.ofSeconds(1),
-            "min", Duration.ofMinutes(1),
-            "h", Duration.ofHours(1),
-            "d", Duration.ofDays(1),
-            "w", Duration.ofDays(7));
 
     /** Asks systemd; the usual ones if it does not answer. Blocks for a few seconds at most. */
     static UnitTimeouts ask(String systemctl, String unit, Children children) throws InterruptedException {
@@ -77,20 +66,9 @@ record UnitTimeouts(Optional<Duration> start, Optional<Duration> stop) {
                 limit(values.getOrDefault("TimeoutStopUSec", both)).map(each -> each.multipliedBy(commands + 1)));
     }
 
-    /** Reads such as {@code 1min 30s}; months, years and {@code infinity} are no limit. */
+    /** More than a week is no limit. */
     private static Optional<Duration> limit(String text) {
-        Duration sum = Duration.ZERO;
-        for (String part : text.split(" ", -1)) {
-            Matcher matcher = PART.matcher(part);
-            Duration unit = matcher.matches() ? UNITS.get(String.valueOf(matcher.group(2))) : null;
-            if (unit == null) {
-                return Optional.empty();
-            }
-            BigDecimal nanos =
-                    new BigDecimal(String.valueOf(matcher.group(1))).multiply(BigDecimal.valueOf(unit.toNanos()));
-            sum = sum.plusNanos(nanos.longValue());
-        }
-        return Optional.of(sum).filter(limit -> limit.compareTo(LONGEST) <= 0);
+        return SystemdTimeSpan.parse(text).filter(limit -> limit.compareTo(LONGEST) <= 0);
     }
 
     /** The timeouts of the kit's actions. */
