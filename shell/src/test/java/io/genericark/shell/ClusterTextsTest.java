@@ -26,6 +26,7 @@ class ClusterTextsTest {
             "Alert {}",
             "AlertMonitor {}",
             "ChangeProblems {}",
+            "CheckDoubts {}",
             "ClusterProblems {}",
             "DataCommands {}. Next: ark data status",
             "Diagnostic {}",

@@ -7,6 +7,7 @@ import io.genericark.audit.AuditEntry;
 import io.genericark.core.Message;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.messages.Language;
 import io.genericark.messages.MessageCatalogue;
@@ -69,6 +70,7 @@ class MessageCatalogueTest {
                 .map(state -> state.name().toLowerCase(Locale.ROOT))
                 .forEach(word -> used.addAll(List.of("it is " + word, "it is in " + word, "{} is " + word)));
 
+        used.add("its " + KitAction.PREFLIGHT.word() + " failed");
         var parser = new MessageParser(CATALOGUE.keySet());
         Stream.of(
                         ClusterTexts.concatenations(),
