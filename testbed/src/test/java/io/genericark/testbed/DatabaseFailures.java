@@ -31,8 +31,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends DatabaseServers> {
+    @SuppressWarnings("NullAway.Init")
     ScriptCluster cluster;
+
+    @SuppressWarnings("NullAway.Init")
     D database;
+
+    @SuppressWarnings("NullAway.Init")
     S servers;
 
     @RegisterExtension

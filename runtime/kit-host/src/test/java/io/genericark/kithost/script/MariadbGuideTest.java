@@ -91,10 +91,10 @@ class MariadbGuideTest extends MariadbReplicas {
 
     /** Runs the guide's only block of commands that contains these words. */
     private void run(String node, String words) throws Exception {
-        List<String> blocks = Pattern.compile("```\n(.*?)```", Pattern.DOTALL)
+        List<String> blocks = Pattern.compile("```\n.*?```", Pattern.DOTALL)
                 .matcher(Files.readString(GUIDE))
                 .results()
-                .map(block -> block.group(1))
+                .map(block -> block.group().replace("```", ""))
                 .filter(block -> block.contains(words))
                 .toList();
         assertThat(blocks).hasSize(1);
