@@ -26,7 +26,6 @@ class ClusterTextsTest {
             "Alert {}",
             "AlertMonitor {}",
             "ChangeProblems {}",
-            "CheckDoubts {}",
             "ClusterProblems {}",
             "DataCommands {}. Next: ark data status",
             "Diagnostic {}",

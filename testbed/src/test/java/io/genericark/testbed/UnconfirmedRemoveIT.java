@@ -37,20 +37,25 @@ class UnconfirmedRemoveIT {
                 """);
         kit("blind", "export function remove() {}\nexport const quickCheck = () => true;\n");
         kit("unchecked", "export function remove() {}\n");
-        try (var cluster = new ScriptCluster(directory, "ark.scripts-dir = \"" + directory.resolve("scripts") + "\"\n")) {
+        try (var cluster =
+                new ScriptCluster(directory, "ark.scripts-dir = \"" + directory.resolve("scripts") + "\"\n")) {
             cluster.start();
             for (var kit : List.of("shop", "blind")) {
-                cluster.create(new Tag(kit), kit, List.of(A, B), Collections.emptySortedMap(), Collections.emptySortedMap());
+                cluster.create(
+                        new Tag(kit), kit, List.of(A, B), Collections.emptySortedMap(), Collections.emptySortedMap());
             }
             var node = cluster.node(B);
-            assertThat(node.ark("resource", "create", "other", "--kit", "unchecked")).contains("has no check");
+            assertThat(node.ark("resource", "create", "other", "--kit", "unchecked"))
+                    .contains("has no check");
 
             cluster.restore(new Tag("shop"), A);
-            assertThat(node.ark("switchover", "shop", "--to", "node-b", "--yes")).contains("shop may still run on node-a");
+            assertThat(node.ark("switchover", "shop", "--to", "node-b", "--yes"))
+                    .contains("shop may still run on node-a");
             assertThat(directory.resolve("shop.node-b")).doesNotExist();
 
             assertThat(node.ark("restore", "blind")).contains("said healthy before");
-            assertThat(node.ark("switchover", "blind", "--to", "node-b", "--yes")).contains("blind is in service on node-b");
+            assertThat(node.ark("switchover", "blind", "--to", "node-b", "--yes"))
+                    .contains("blind is in service on node-b");
             awaitAnswer(node, "status", "blind may still run on node-a");
         }
     }

@@ -157,6 +157,12 @@ final class FirstAttempts {
                     "to run it as a program, rename it to main",
                     "#!/usr/bin/env python3\nif __name__ == '__main__':\n    pass\n"),
             listed("forward", "may not understand its first argument", "#!/bin/sh\nexec SHOPCTL \"$1\"\n"),
+            listed(
+                    "no-dispatch.sh",
+                    "may not understand its first argument",
+                    "#!/bin/sh\nrestore() { SHOPCTL start; }\n"),
+            listed("java-type.js", "write the kit as a jar", "const Runtime = Java.type('java.lang.Runtime');\n" + JS),
+            listed("main-with-kit.py", "remove the extension", "#!/usr/bin/env python3\nkit = {}\n"),
             listed("shop.bash", "rename it to shop", "#!/bin/bash\n"),
             new Attempt(
                     "os-system.py", Verdict.NOT_STARTED, "ctx.exec", "import os\n" + defs("os.system('SHOPCTL VERB')")),

@@ -83,6 +83,13 @@ class FirstAttemptsTest {
         for (var other : OTHERS.entrySet()) {
             install(new Attempt(other.getKey(), Verdict.WORKS, "", other.getValue()));
         }
+        install(new Attempt(
+                "blind.js",
+                Verdict.WORKS,
+                "",
+                "export const restore = () => false, remove = () => {}, quickCheck = () => true;"));
+        install(new Attempt(
+                "no-recover", Verdict.WORKS, "", "#!/bin/sh\ncase $1 in restore|remove|quickCheck) true ;; esac\n"));
         host = new HostUnderTest(directory, directory.resolve("scripts"), Python.GRAALPY);
         host.ready();
         await().atMost(Duration.ofMinutes(10))
@@ -230,7 +237,8 @@ class FirstAttemptsTest {
 
     @Test
     void theCheckOverrulesAReturnedFailureWhenTheGoalIsReached() throws IOException {
-        Files.deleteIfExists(shop("return-exec").resolve("running"));
+        run("return-exec", KitAction.RESTORE); // proves the check
+        Files.delete(shop("return-exec").resolve("running"));
         var removed = run("return-exec", KitAction.REMOVE);
         Path running = Files.createFile(shop("return-exec").resolve("running"));
         var restored = run("return-exec", KitAction.RESTORE);
@@ -270,6 +278,16 @@ class FirstAttemptsTest {
         assertThat(removed.findings())
                 .extracting(Preflight.Finding::severity)
                 .containsExactly(Preflight.Severity.WARNING);
+    }
+
+    @Test
+    void aCheckThatWasHealthyBeforeTheStartOverrulesNoFailure() {
+        assertThat(run("blind", KitAction.RESTORE).outcome()).isEqualTo(Outcome.BROKEN);
+    }
+
+    @Test
+    void aScriptThatWouldIgnoreRecoverHasNone() {
+        assertThat(run("no-recover", KitAction.RECOVER).outcome()).isEqualTo(Outcome.UNSUPPORTED);
     }
 
     @Test

@@ -245,7 +245,7 @@ abstract class PythonKitContract {
         "interrupt, BROKEN, KeyboardInterrupt: at throwing.py:14",
         "number, BROKEN, TypeError: exceptions must derive from BaseException: at throwing.py:15",
         "import, BROKEN, No module named 'secret': at throwing.py:17",
-        "missing, BROKEN, 'no_such': at throwing.py:18",
+        "missing, BROKEN, ctx has no no_such: at throwing.py:18",
         "host, BROKEN, 'writeFile: NoSuchFile: /proc/no/such: at throwing.py:19'",
     })
     void whatIsRaisedIsTheReasonWithItsLine(String what, Outcome outcome, String reason) {

@@ -11,6 +11,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.CheckVerdict;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.Hierarchies;
@@ -149,6 +150,9 @@ public sealed interface Progress {
             if (status.verdict() == CheckVerdict.UNKNOWN) {
                 return new Done(
                         Message.of("{}\nwarning: no check has confirmed {}: {}", done, member, status.remark()));
+            }
+            if (status.state() == ResourceState.ISU) {
+                done = Message.of("{}\nwarning: {}: {}", done, member, status.remark());
             }
         }
         return new Done(done);

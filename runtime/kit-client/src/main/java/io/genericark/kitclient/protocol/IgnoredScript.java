@@ -29,29 +29,29 @@ public final class IgnoredScript {
     /** Why this entry is no kit, and what would make it one. */
     public static String cause(Path file) {
         String name = String.valueOf(file.getFileName());
-        String ifMeant = ". Next, if it is meant to be one: ";
+        String next = ", which is fine for a helper. Next: ";
         if (Files.isDirectory(file)) {
-            return "it lacks the executables restore and remove" + ifMeant + "add them, with exactly these names";
+            return "it lacks the executables restore and remove" + next + "add them, with exactly these names";
         }
         String rename = "rename it to " + name.replaceFirst("\\..*", "") + (Platform.isWindows() ? ".cmd" : "");
         boolean isProgram = FileAccess.CURRENT.isExecutable(file);
         if (name.endsWith(".py")) {
-            return "it defines no action" + ifMeant + "add def restore(ctx) and def remove(ctx)"
+            return "it defines no action" + next + "add def restore(ctx) and def remove(ctx)"
                     + (isProgram ? "; or to run it as a program, " + rename : "");
         }
         if (name.matches(".*\\.m?js")) {
-            return "it exports no action by name" + ifMeant
+            return "it exports no action by name" + next
                     + "add export function restore(ctx) and export function remove(ctx)"
                     + (isProgram ? "; or to run it as a program, " + rename : "");
         }
         if (name.matches(".*\\.(jar|zip)")) {
-            return "jars are not loaded from the scripts directory" + ifMeant + "ark plugin install " + file;
+            return "jars are not loaded from the scripts directory" + next + "ark plugin install " + file;
         }
         if (name.matches(".*\\.(cjs|ts|java)")) {
-            return "scripts are JavaScript (.js, .mjs), Python (.py) or executables" + ifMeant + "ark kit new --help";
+            return "scripts are JavaScript (.js, .mjs), Python (.py) or executables" + next + "ark kit new --help";
         }
         return name.matches("[^.]+(" + Pattern.quote(FileAccess.CURRENT.scriptEnding()) + ")?")
-                ? "it is not executable" + ifMeant + FileAccess.CURRENT.howToMakeExecutable(file)
-                : "no kit has such a file name" + ifMeant + rename + (isProgram ? "" : ", and make it executable");
+                ? "it is not executable" + next + FileAccess.CURRENT.howToMakeExecutable(file)
+                : "no kit has such a file name" + next + rename + (isProgram ? "" : ", and make it executable");
     }
 }

@@ -92,8 +92,8 @@ final class Confirmation {
             doubt(
                     Severity.UNKNOWN,
                     "quickCheck of " + ctx.tag() + " said healthy before the service was started",
-                    "it ran outside of the cluster, or the check cannot notice a dead service",
-                    "make sure that quickCheck of kit " + request.kit() + " fails while the service is stopped");
+                    "it ran outside of the cluster, or the check cannot notice a dead service, or the check starts it",
+                    howToFail());
         } else if (seen.outcome() == Outcome.UNKNOWN) {
             cannotNotice(seen);
         }
@@ -118,6 +118,9 @@ final class Confirmation {
 
     private KitCall.Answer decide(String failure) throws InterruptedException {
         boolean stops = request.action() == KitAction.REMOVE;
+        if (ranBefore) { // such a check may say healthy to everything
+            return KitCall.Answer.of(Outcome.BROKEN, failure);
+        }
         KitCall.Answer seen = stops ? awaitStop(BRIEFLY, ctx.timeLeft()) : check(ctx.timeLeft());
         if (stops ? seen.outcome() != Outcome.FAILED : !isRunning(seen)) {
             return KitCall.Answer.of(Outcome.BROKEN, failure);
@@ -208,8 +211,14 @@ final class Confirmation {
         return seen.outcome() == Outcome.FAILED || seen.outcome() == Outcome.UNANSWERED;
     }
 
+    private String howToFail() {
+        return "make quickCheck of kit " + request.kit()
+                + " fail while the service is stopped: return ctx.exec([PROGRAM, 'status']).ok,"
+                + " or in an executable, exit with the code of that program";
+    }
+
     private static String ifItIsMeant() {
-        return "if the check is meant to stay healthy, as for a route, set checkAfterRemove to false in the kit";
+        return "if the check is meant to stay healthy, as for a route, or starts the service, set checkAfterRemove to false in the kit";
     }
 
     private void cannotNotice(KitCall.Answer seen) {
@@ -217,8 +226,7 @@ final class Confirmation {
                 Severity.UNKNOWN,
                 "quickCheck of " + ctx.tag() + " cannot notice a dead service",
                 "for the stopped service its result was unknown (" + seen.reason() + ")",
-                "make quickCheck of kit " + request.kit()
-                        + " return false, or exit with 1, while the service is stopped");
+                howToFail());
     }
 
     private void mayStillRun(String seen, String next) {

@@ -83,7 +83,15 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         if (KitAction.ofScript(action -> functions.contains(action.word())).isEmpty() && kit.isMissingNode()) {
             return Optional.empty();
         }
-        Set<Ability> abilities = abilities(action -> functions.contains(action.word()));
+        Set<Ability> abilities;
+        try {
+            abilities = abilities(action -> functions.contains(action.word()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    e.getMessage() + ". Next: define each as a function of ctx, and in a module export it;"
+                            + " or to run the file as a program, remove the extension from its name",
+                    e);
+        }
         Config config = kit.isObject() ? ConfigFactory.parseString(kit.toString()) : ConfigFactory.empty();
         if (kit.has("python")
                 && !(file instanceof SystemPythonFile

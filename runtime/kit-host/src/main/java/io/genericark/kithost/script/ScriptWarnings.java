@@ -51,7 +51,8 @@ final class ScriptWarnings {
         if (Stream.of(Ability.QUICK_CHECK, Ability.FENCE, Ability.NODE_CHECK).anyMatch(kit.abilities()::contains)) {
             return Optional.empty();
         }
-        return Optional.of("has no check, so a dead service stays in service. Next: " + howToAddCheck(kit, source));
+        return Optional.of("has no check, so a dead service stays in service, and a failed stop goes unnoticed. Next: "
+                + howToAddCheck(kit, source));
     }
 
     private static String howToAddCheck(RecoveryKit kit, Path source) {

@@ -20,6 +20,8 @@ record Verbs(String text) {
 
     private static final int LONGEST_SCRIPT = 1024 * 1024;
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \t]*#.*");
+    private static final Pattern READS_ARGUMENTS = Pattern.compile("(?i)\\$\\{?[1@*]|%~?[1*]|arg|shift|ARK_ACTION");
+    private static final Pattern OTHERWISE = Pattern.compile("\\*[ \t]*\\)");
     private static final Map<KitAction, String> OF_INIT_SCRIPTS = Map.of(
             KitAction.RESTORE, "start",
             KitAction.REMOVE, "stop",
@@ -49,16 +51,27 @@ record Verbs(String text) {
         return has("start") && has("stop") && !(has("restore") && has("remove"));
     }
 
-    /** Whether it is a script that has neither the names of the actions nor the verbs of an init script. It may pass them on. */
+    /** Whether it is a script that reads no argument, or names neither the actions nor the verbs of an init script. It may pass them on. */
     boolean areUnknown() {
-        return !text.isBlank() && !isInitScript() && !text.contains(KitAction.RESTORE.word());
+        return !text.isBlank()
+                && !isInitScript()
+                && (!text.contains(KitAction.RESTORE.word())
+                        || !READS_ARGUMENTS.matcher(text).find());
     }
 
-    /** The argument for an action; empty if an init script has none. */
+    /** The argument for an action; empty if the script has none. */
     Optional<String> of(KitAction action) {
         return isInitScript()
                 ? Optional.ofNullable(OF_INIT_SCRIPTS.get(action)).filter(this::has)
-                : Optional.of(action.word());
+                : Optional.of(action.word()).filter(_ -> action != KitAction.RECOVER || !ignoresRecover());
+    }
+
+    /** A {@code case} without a default succeeds for every word, which would count as a repair. */
+    private boolean ignoresRecover() {
+        return has("restore")
+                && text.strip().endsWith("esac")
+                && !text.contains("recover")
+                && !OTHERWISE.matcher(text).find();
     }
 
     /** As a label of {@code case}, in quotes, or in a comparison. */

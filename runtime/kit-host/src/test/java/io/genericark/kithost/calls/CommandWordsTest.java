@@ -15,8 +15,24 @@ class CommandWordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a | b", "a; b", "a && b", "a > f", "a $(b)", "a \"$b\"", "a *.pid", "a 'b", "A=1 b", "~/a", "a\nb", "a b\\ c"})
+    @ValueSource(
+            strings = {
+                "a | b",
+                "a; b",
+                "a && b",
+                "a > f",
+                "a $(b)",
+                "a \"$b\"",
+                "a *.pid",
+                "a 'b",
+                "A=1 b",
+                "~/a",
+                "a\nb",
+                "a b\\ c"
+            })
     void whatNeedsAShellIsRefused(String command) {
-        assertThatIllegalArgumentException().isThrownBy(() -> CommandWords.of(command)).withMessageContaining("['sh', '-c', COMMAND]");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> CommandWords.of(command))
+                .withMessageContaining("['sh', '-c', COMMAND]");
     }
 }

@@ -24,6 +24,8 @@ class WaitUntilTest {
     void aWaitEndsShortlyBeforeItsActionSoThatItsOwnMessageIsReported() {
         try (var context = Context.newBuilder("js")
                 .option("engine.WarnInterpreterOnly", "false")
+                .allowExperimentalOptions(true)
+                .option("js.unhandled-rejections", "handler")
                 .build()) {
             var kit = context.eval("js", "({ restore: (ctx) => ctx.waitUntil(() => false, { what: 'port 80' }) })");
             var actions = context.eval("js", GuestCode.text("prelude.js")).execute(host, "{}", kit);

@@ -57,8 +57,8 @@ final class CheckDoubts {
             }
         });
         return doubts.values().stream()
-                .flatMap(doubt -> doubt.findings().stream())
-                .map(CheckDoubts::diagnostic)
+                .flatMap(doubt -> doubt.findings().stream()
+                        .map(finding -> diagnostic(doubt.order().tag(), finding)))
                 .toList();
     }
 
@@ -81,10 +81,11 @@ final class CheckDoubts {
                         && known.abilities().contains(Ability.NO_CHECK_AFTER_REMOVE));
     }
 
-    private static Diagnostic diagnostic(Preflight.Finding doubt) {
+    private static Diagnostic diagnostic(Tag tag, Preflight.Finding doubt) {
+        var why = doubt.what() + ": " + doubt.why();
         return KitDiagnostics.cut(
                 doubt.severity() == Preflight.Severity.WARNING
-                        ? Diagnostic.warning(doubt.what(), doubt.why(), doubt.next())
-                        : Diagnostic.note(doubt.what(), doubt.why(), doubt.next()));
+                        ? Diagnostic.warning("the remove of " + tag + " is not confirmed", why, doubt.next())
+                        : Diagnostic.note("the check of " + tag + " is not proven", why, doubt.next()));
     }
 }

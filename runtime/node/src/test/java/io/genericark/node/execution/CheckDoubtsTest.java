@@ -6,13 +6,17 @@ import io.genericark.api.Preflight;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.Timing;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.Submission;
+import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.node.ActionOrder;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.Outcome;
-import io.genericark.core.Timing;import io.genericark.core.command.Command;import io.genericark.core.command.Submission;import io.genericark.core.machine.ClusterMachine;import io.genericark.core.node.ActionOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +46,16 @@ class CheckDoubtsTest {
     }
 
     private void apply(Command command) {
-        state = ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0)).state();
+        state = ClusterMachine.apply(state, state.index() + 1, new Submission(command, "test", 0))
+                .state();
     }
 
     private static FromHost.Finished answer(Outcome outcome, Preflight.Severity... severities) {
-        var findings = List.of(severities).stream().map(severity -> new Preflight.Finding(severity, "what", "why", "next")).toList();
-        return new FromHost.Finished(1, outcome, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of());
+        var findings = List.of(severities).stream()
+                .map(severity -> new Preflight.Finding(severity, "what", "why", "next"))
+                .toList();
+        return new FromHost.Finished(
+                1, outcome, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of());
     }
 
     private void finish(Action action, FromHost.Finished answer) {
@@ -62,7 +70,8 @@ class CheckDoubtsTest {
     void anUnconfirmedRemoveIsAWarningUntilARepeatedCheckFails() {
         finish(Action.REMOVE, answer(Outcome.OK, Preflight.Severity.WARNING));
 
-        assertThat(problemsAt(DUE - 1)).containsExactly(Diagnostic.warning("what", "why", "next"));
+        assertThat(problemsAt(DUE - 1))
+                .containsExactly(Diagnostic.warning("the remove of shop is not confirmed", "what: why", "next"));
         assertThat(checks).isEmpty();
         problemsAt(DUE);
         checks.getLast().complete(answer(Outcome.UNKNOWN));
@@ -76,7 +85,8 @@ class CheckDoubtsTest {
     void anUnprovenCheckIsANoteUntilItFails() {
         finish(Action.RESTORE, answer(Outcome.OK, Preflight.Severity.UNKNOWN));
         finish(Action.QUICK_CHECK, answer(Outcome.HEALTHY));
-        assertThat(problemsAt(0)).containsExactly(Diagnostic.note("what", "why", "next"));
+        assertThat(problemsAt(0))
+                .containsExactly(Diagnostic.note("the check of shop is not proven", "what: why", "next"));
 
         finish(Action.QUICK_CHECK, answer(Outcome.FAILED));
 
