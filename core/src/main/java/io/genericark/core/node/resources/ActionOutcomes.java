@@ -1,11 +1,11 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.Tag;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
-import io.genericark.core.node.LocalResource;
-import io.genericark.core.node.ActionResult;
-import io.genericark.core.Tag;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;

@@ -1,8 +1,8 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.Tag;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeStep;
-import io.genericark.core.Tag;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
 

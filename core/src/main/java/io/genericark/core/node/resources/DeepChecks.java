@@ -1,10 +1,10 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.node.LocalState;
-import io.genericark.core.node.LastDeepCheck;
-import io.genericark.core.node.NodeStep;
-import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.LastDeepCheck;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Policy;

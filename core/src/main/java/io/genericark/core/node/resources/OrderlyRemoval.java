@@ -1,10 +1,10 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.node.lease.ClockJumps;
+import io.genericark.core.Severity;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.node.lease.ClockJumps;
 import io.genericark.core.node.lease.StoreLease;
-import io.genericark.core.Severity;
 
 /** Removes the resources of a node in good order while its lease runs out ({@link QuorumLoss#REMOVE}). If it is extended, they come back. */
 final class OrderlyRemoval {

@@ -1,8 +1,8 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeStep;
-import io.genericark.core.node.LocalResource;
 import io.genericark.core.resource.Action;
 
 /**

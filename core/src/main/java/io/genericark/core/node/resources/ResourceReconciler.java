@@ -1,19 +1,19 @@
 package io.genericark.core.node.resources;
 
 import io.genericark.core.Message;
-import io.genericark.core.node.LocalState;
-import io.genericark.core.node.NodeEvent;
-import io.genericark.core.node.ReconcileQueue;
-import io.genericark.core.node.Activity;
-import io.genericark.core.node.NodeStep;
-import io.genericark.core.node.LocalResource;
-import io.genericark.core.node.ActionOrder;
-import io.genericark.core.node.ActionResult;
-import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.ActionOrder;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.ReconcileQueue;
 import io.genericark.core.node.resources.BusyHierarchies.Course;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
@@ -46,8 +46,14 @@ public final class ResourceReconciler {
             return;
         }
         OrderlyRemoval.pass(step);
-        var conditions = new ReconcileQueue.Conditions(step.incarnation, step.releaseNumber, step.timing, step.unprotected,
-                OrderlyRemoval.isDue(step), UnprotectedStop.isIntended(step), UnprotectedStop.isOverdue(step));
+        var conditions = new ReconcileQueue.Conditions(
+                step.incarnation,
+                step.releaseNumber,
+                step.timing,
+                step.unprotected,
+                OrderlyRemoval.isDue(step),
+                UnprotectedStop.isIntended(step),
+                UnprotectedStop.isOverdue(step));
         for (var hierarchy : ReconcileQueue.take(step, conditions)) {
             if (step.activity == Activity.HOLDING) {
                 ReconcileQueue.visit(step, hierarchy, () -> reconcile(step, hierarchy));

@@ -1,16 +1,16 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.node.LocalState;
-import io.genericark.core.node.NodeEvent;
-import io.genericark.core.node.Activity;
-import io.genericark.core.node.NodeStep;
-import io.genericark.core.node.LocalResource;
-import io.genericark.core.node.ActionResult;
-import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.ActionResult;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.ReleaseProgress;
 import io.genericark.core.resource.Action;

@@ -1,9 +1,9 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.node.LocalState;
-import io.genericark.core.node.NodeStep;
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;

@@ -1,17 +1,17 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.node.LocalState;
-import io.genericark.core.node.NodeView;
-import io.genericark.core.node.Activity;
-import io.genericark.core.node.NodeStep;
-import io.genericark.core.node.UnprotectedState;
-import io.genericark.core.node.LocalResource;
-import io.genericark.core.node.Lease;
-import io.genericark.core.node.Effect;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.node.Activity;
+import io.genericark.core.node.Effect;
+import io.genericark.core.node.Lease;
+import io.genericark.core.node.LocalResource;
+import io.genericark.core.node.LocalState;
+import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.UnprotectedState;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;

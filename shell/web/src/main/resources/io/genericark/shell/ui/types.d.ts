@@ -49,6 +49,7 @@ interface Copy {
   why: string;
   role: 'primary' | 'synchronous' | 'asynchronous' | 'none';
   lag: number | null;
+  replayLag?: number | null;
   unit: string;
 }
 
