@@ -76,6 +76,8 @@ public enum Safeguard {
     RELEASE_BEFORE_MOVE,
     /** A resource that could not be removed counts as out only when its forced release is known to have worked. */
     REMOVED_BEFORE_OUT,
+    /** A remove that was postponed has stopped nothing, and is ordered again. */
+    POSTPONED_REMOVE_IS_REPEATED,
     /** A voter that has lost its disk has no vote until it was removed and has the log again. Enforced by the node, not by the core. */
     LOST_DISK_DOES_NOT_VOTE,
     /** A resource that a node could not release, and may still run, is started on no other node. */

@@ -50,6 +50,14 @@ final class KitHost {
             return;
         }
         running.put(order.actionId(), order);
+        var mayWait = order.action() == Action.RESTORE || order.action() == Action.REMOVE;
+        if (world.loadsKitsSlowly && mayWait && !world.isCalm() && world.chance.happens(0.3)) {
+            answer(
+                    order,
+                    world.chance.millis(2, order.timeoutMillis()),
+                    ActionResult.of(Outcome.POSTPONED, "not loaded"));
+            return;
+        }
         var startsIt = order.action() == Action.RESTORE || order.action() == Action.RECOVER;
         if (startsIt && !machine.acting.has(order.tag())) {
             machine.acting.set(order.tag(), RunningResources.Condition.PARTLY);

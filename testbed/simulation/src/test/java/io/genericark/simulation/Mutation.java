@@ -54,6 +54,7 @@ final class Mutation {
         if (!StoreMutation.isAbout(removed)) {
             var world = new World(plan(removed, seed), kept, trace);
             world.fencing = OF_FENCING.contains(removed) ? FencingMode.BEFORE : null;
+            world.loadsKitsSlowly = removed == Safeguard.POSTPONED_REMOVE_IS_REPEATED;
             if (removed == Safeguard.FENCE_ONLY_RIGHT_TARGET) {
                 WrongFencingTarget.addTo(world);
             }
@@ -271,6 +272,7 @@ final class Mutation {
                     OWNER_BY_INCARNATION,
                     RELEASE_BEFORE_MOVE,
                     FROZEN_IS_NOT_RELEASED,
+                    POSTPONED_REMOVE_IS_REPEATED,
                     REMOVED_BEFORE_OUT -> plan;
         };
     }

@@ -63,6 +63,7 @@ class MutationTest {
             Map.entry(Safeguard.WORD_NAMES_EPOCH, 4L),
             Map.entry(Safeguard.RELEASE_BEFORE_MOVE, 4L),
             Map.entry(Safeguard.REMOVED_BEFORE_OUT, 8L),
+            Map.entry(Safeguard.POSTPONED_REMOVE_IS_REPEATED, 0L),
             Map.entry(Safeguard.LOST_DISK_DOES_NOT_VOTE, 11L),
             Map.entry(Safeguard.STALLED_NODE_IS_REPLACED, 5L),
             Map.entry(Safeguard.REPLACED_BY_WORKING_MAJORITY, 0L),

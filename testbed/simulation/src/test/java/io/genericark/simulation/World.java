@@ -104,6 +104,9 @@ final class World {
     /** The number of changes of what physically runs on which machine. */
     long changes;
 
+    /** Whether restores and removes are often postponed. */
+    boolean loadsKitsSlowly;
+
     World(Plan plan, Set<Safeguard> safeguards, Trace trace) {
         this(plan, StorePlan.of(plan.seed()), safeguards, trace);
     }

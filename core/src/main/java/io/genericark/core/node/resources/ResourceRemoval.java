@@ -120,9 +120,10 @@ public final class ResourceRemoval {
         if (result.outcome() == ActionResult.Outcome.OK) {
             return LocalResource.out(result.warning());
         }
-        return result.outcome() == ActionResult.Outcome.POSTPONED
-                ? local.idle()
-                : force(step, resource, local, result.reason());
+        if (result.outcome() == ActionResult.Outcome.POSTPONED) {
+            return step.keeps(Safeguard.POSTPONED_REMOVE_IS_REPEATED) ? local.idle() : LocalResource.OUT;
+        }
+        return force(step, resource, local, result.reason());
     }
 
     static LocalResource force(NodeStep step, Resource resource, LocalResource local, String reason) {

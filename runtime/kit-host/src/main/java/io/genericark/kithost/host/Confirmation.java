@@ -9,6 +9,9 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.kithost.adapter.AdapterKit;
+import io.genericark.kithost.script.ExecutableKit;
+import io.genericark.kithost.script.FunctionKit;
 import io.genericark.process.Boottime;
 import java.time.Duration;
 import java.util.Collections;
@@ -142,8 +145,8 @@ final class Confirmation {
             if (isProven && !isNoticed(seen)) {
                 return KitCall.Answer.of(
                         Outcome.BROKEN,
-                        "remove reported success, but quickCheck still finds the service running. Next: stop it, and make"
-                                + " remove of kit " + request.kit() + " fail if it cannot; " + ifItIsMeant());
+                        "remove reported success, but quickCheck still finds the service running (" + ifItIsMeant()
+                                + ")");
             }
         }
         if (seen.outcome() == Outcome.FAILED) {
@@ -212,13 +215,18 @@ final class Confirmation {
     }
 
     private String howToFail() {
-        return "make quickCheck of kit " + request.kit()
-                + " fail while the service is stopped: return ctx.exec([PROGRAM, 'status']).ok,"
-                + " or in an executable, exit with the code of that program";
+        String line = switch (kit) {
+            case FunctionKit _ -> "return ctx.exec([PROGRAM, 'status']).ok";
+            case ExecutableKit _, AdapterKit _ -> "exit with a code other than 0";
+            default -> "return Health.failed(reason)";
+        };
+        return "make quickCheck of kit " + request.kit() + " fail while the service is stopped: " + line;
     }
 
-    private static String ifItIsMeant() {
-        return "if the check is meant to stay healthy, as for a route, or starts the service, set checkAfterRemove to false in the kit";
+    private String ifItIsMeant() {
+        boolean isScript = kit instanceof FunctionKit || kit instanceof ExecutableKit;
+        return "if the check is meant to stay healthy, as for a route, or starts the service, "
+                + (isScript ? "set checkAfterRemove to false in the kit" : "declare Ability.NO_CHECK_AFTER_REMOVE");
     }
 
     private void cannotNotice(KitCall.Answer seen) {
