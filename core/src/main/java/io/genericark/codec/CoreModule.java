@@ -121,6 +121,7 @@ final class CoreModule extends SimpleModule {
         Message remark();
     }
 
+    @SuppressWarnings("UnusedMethod") // Jackson reads its annotations
     private interface IsReport {
         @JsonSerialize(using = MessageJson.TextSerializer.class)
         @JsonDeserialize(using = MessageJson.TextDeserializer.class)

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The code blocks of the first pages that have only commands of the shell work when they are pasted into it. */
 @org.junit.jupiter.api.Tag("ci")
 class PastedPagesTest {
-    private static final Path ROOT = Path.of(System.getProperty("ark.root", ".."));
+    private static final Path ROOT = Path.of(Objects.requireNonNullElse(System.getProperty("ark.root"), ".."));
     private static final Pattern BLOCK = Pattern.compile("(?m)^```\n((?:ark (?!agent ).*\n)+)```$");
 
     @TempDir
@@ -29,7 +30,7 @@ class PastedPagesTest {
     void theyCreateAndStartWhatThePageSays(String page, String created, String started) throws IOException {
         var blocks = BLOCK.matcher(Files.readString(ROOT.resolve(page)))
                 .results()
-                .map(block -> block.group(1))
+                .map(block -> String.valueOf(block.group(1)))
                 .toList();
         var socket = dir.resolve("admin.sock");
         try (var cluster = new FakeCluster(socket)) {

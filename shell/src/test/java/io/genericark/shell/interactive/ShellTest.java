@@ -236,7 +236,8 @@ class ShellTest {
     @Test
     void neitherThePromptNorTabWaitsForAFrozenNode() throws IOException {
         try (var shell = shell(Kind.FULL)) {
-            synchronized (cluster) { // it answers nothing while we hold its lock
+            var held = cluster;
+            synchronized (held) { // it answers nothing while we hold its lock
                 shell.types("version", ENTER).sees("ark(no answer)> ");
                 shell.types("why w", TAB, "eb --help", ENTER).sees("Usage:").sees("ark(no answer)> ");
             }

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The modules of the JDK that a reduced Java may lack, by their packages. Such a Java knows nothing about them. */
@@ -44,6 +45,8 @@ final class JdkModules {
                 .filter(className::startsWith)
                 .max(Comparator.comparingInt(String::length))
                 .map(BY_PACKAGE::get)
-                .filter(module -> ModuleLayer.boot().findModule(module).isEmpty());
+                .filter(module -> Objects.requireNonNull(ModuleLayer.boot())
+                        .findModule(module)
+                        .isEmpty());
     }
 }

@@ -137,7 +137,8 @@ final class JavaScriptFile implements ScriptFile {
             Matcher imported = PACKAGE_IMPORT.matcher(text);
             if (e.isCancelled()
                     || !imported.find()
-                    || Files.exists(path.resolveSibling(imported.group(1).replace("node:", "")))) {
+                    || Files.exists(path.resolveSibling(
+                            String.valueOf(imported.group(1)).replace("node:", "")))) {
                 throw e;
             }
             throw new KitException(

@@ -1,6 +1,5 @@
 package io.genericark.kithost.script;
 
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +14,7 @@ final class LoadTimeoutException extends RuntimeException {
 
     /** Whether no Python context was ready in time, so that the file was not even read. */
     boolean waitedForPython() {
-        return Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
-                .anyMatch(PythonStartingException.class::isInstance);
+        return causes(this).anyMatch(PythonStartingException.class::isInstance);
     }
 
     static final class PythonStartingException extends Exception {
@@ -25,5 +23,10 @@ final class LoadTimeoutException extends RuntimeException {
         PythonStartingException(@Nullable Throwable cause) {
             super(cause);
         }
+    }
+
+    private static Stream<Throwable> causes(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return Stream.concat(Stream.of(thrown), cause == null ? Stream.empty() : causes(cause));
     }
 }

@@ -49,7 +49,8 @@ final class ReturnedValues {
                     ? new Report.Failure(value + cause)
                     : new Report.Accident(value.toString());
         }
-        return failure(value).<Report>map(Report.Failure::new).orElseGet(Report.Success::new);
+        Optional<String> failure = failure(value);
+        return failure.isPresent() ? new Report.Failure(failure.get()) : new Report.Success();
     }
 
     /** Negative after a signal; {@code os.system} returns the code times 256. */

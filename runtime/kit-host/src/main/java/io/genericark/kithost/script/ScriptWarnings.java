@@ -72,7 +72,7 @@ final class ScriptWarnings {
                 ? Files.list(source).map(file -> String.valueOf(file.getFileName()))
                 : Files.lines(source, StandardCharsets.ISO_8859_1)) {
             return lines.flatMap(line -> OTHER_CHECK.matcher(line.strip()).results())
-                    .map(found -> found.group(1))
+                    .map(found -> String.valueOf(found.group(1)))
                     .findFirst();
         } catch (IOException gone) {
             return Optional.empty(); // the next scan reports that
