@@ -90,6 +90,15 @@ class FirstAttemptsTest {
                 "export const restore = () => false, remove = () => {}, quickCheck = () => true;"));
         install(new Attempt(
                 "no-recover", Verdict.WORKS, "", "#!/bin/sh\ncase $1 in restore|remove|quickCheck) true ;; esac\n"));
+        install(new Attempt("hanging.js", Verdict.WORKS, "", """
+                export const kit = { checkAfterRemove: true };
+                export const restore = () => {}, remove = () => {};
+                export function quickCheck(ctx) {
+                  if (ctx.state.get('asked')) return { health: 'unanswered', reason: 'it hangs' };
+                  ctx.state.set('asked', true);
+                  return true;
+                }
+                """));
         host = new HostUnderTest(directory, directory.resolve("scripts"), Python.GRAALPY);
         host.ready();
         await().atMost(Duration.ofMinutes(10))
@@ -288,6 +297,13 @@ class FirstAttemptsTest {
     @Test
     void aScriptThatWouldIgnoreRecoverHasNone() {
         assertThat(run("no-recover", KitAction.RECOVER).outcome()).isEqualTo(Outcome.UNSUPPORTED);
+    }
+
+    @Test
+    void aCheckThatTimesOutDoesNotOutweighOneThatFoundTheServiceRunning() {
+        var removed = run("hanging", KitAction.REMOVE, Cause.START, FAILING_REMOVE_MILLIS);
+
+        assertThat(removed.outcome()).as(removed.warning()).isIn(Outcome.BROKEN, Outcome.TIMED_OUT);
     }
 
     @Test

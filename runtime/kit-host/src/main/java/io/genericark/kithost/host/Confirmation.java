@@ -124,7 +124,7 @@ final class Confirmation {
         if (ranBefore) { // such a check may say healthy to everything
             return KitCall.Answer.of(Outcome.BROKEN, failure);
         }
-        KitCall.Answer seen = stops ? awaitStop(BRIEFLY, ctx.timeLeft()) : check(ctx.timeLeft());
+        KitCall.Answer seen = stops ? awaitStop(check(ctx.timeLeft()), BRIEFLY, Outcome.FAILED) : check(ctx.timeLeft());
         if (stops ? seen.outcome() != Outcome.FAILED : !isRunning(seen)) {
             return KitCall.Answer.of(Outcome.BROKEN, failure);
         }
@@ -136,13 +136,12 @@ final class Confirmation {
 
     private KitCall.Answer confirmRemove() throws InterruptedException {
         Optional<Outcome> whenStopped = record.read();
-        boolean staysSilent = whenStopped.equals(Optional.of(Outcome.UNANSWERED));
-        Duration timeout = staysSilent ? BRIEFLY : ctx.timeLeft();
-        KitCall.Answer seen = check(timeout);
+        Outcome expected = whenStopped.orElse(Outcome.FAILED);
+        KitCall.Answer seen = check(timeoutFor(expected));
         if (isRunning(seen)) {
             boolean isProven = isDeclared() || (whenStopped.isPresent() && !mayMoveRoutes.getAsBoolean());
-            seen = awaitStop(isProven ? ctx.timeLeft() : BRIEFLY, timeout);
-            if (isProven && !isNoticed(seen)) {
+            seen = awaitStop(seen, isProven ? ctx.timeLeft() : BRIEFLY, expected);
+            if (isProven && isRunning(seen)) {
                 return KitCall.Answer.of(
                         Outcome.BROKEN,
                         "remove reported success, but quickCheck still finds the service running (" + ifItIsMeant()
@@ -157,25 +156,32 @@ final class Confirmation {
             mayStillRun("quickCheck still says healthy", "stop it if it runs; " + ifItIsMeant());
         } else if (seen.outcome() == Outcome.UNKNOWN && whenStopped.isEmpty() && !isDeclared()) {
             cannotNotice(seen);
-        } else if (seen.outcome() != Outcome.UNSUPPORTED && !staysSilent) {
+        } else if (seen.outcome() != Outcome.UNSUPPORTED && expected != Outcome.UNANSWERED) {
             mayStillRun("quickCheck cannot confirm it (" + seen.reason() + ")", "stop it if it runs");
         }
         return done();
     }
 
-    /** Checks until the service is seen stopped or the time is over. A check that cannot tell does not outweigh one that found it running. */
-    private KitCall.Answer awaitStop(Duration patience, Duration timeout) throws InterruptedException {
+    /** Checks until the service is seen stopped or the time is over. A check that cannot tell does not outweigh one that found it running.
+     * Nor does silence, unless that is {@code expected} of the stopped service. */
+    private KitCall.Answer awaitStop(KitCall.Answer first, Duration patience, Outcome expected)
+            throws InterruptedException {
         long end = Boottime.nanos() + patience.toNanos();
-        KitCall.Answer seen = check(timeout);
+        KitCall.Answer seen = first;
         for (long pause = FIRST_PAUSE_MILLIS;
                 isRunning(seen) && Boottime.nanos() < end && hasTimeFor(pause);
                 pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
             Thread.sleep(pause);
-            KitCall.Answer next = check(timeout);
+            KitCall.Answer next = check(timeoutFor(expected));
             boolean wasCutShort = next.outcome() == Outcome.UNANSWERED && !hasTimeFor(0);
-            seen = isNoticed(next) && !wasCutShort ? next : seen;
+            boolean isStopped = next.outcome() == Outcome.FAILED || (next.outcome() == expected && !wasCutShort);
+            seen = isStopped ? next : seen;
         }
         return seen;
+    }
+
+    private Duration timeoutFor(Outcome expected) {
+        return expected == Outcome.UNANSWERED ? BRIEFLY : ctx.timeLeft();
     }
 
     private boolean hasTimeFor(long pauseMillis) {
