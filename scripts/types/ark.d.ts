@@ -214,6 +214,8 @@ declare namespace ark {
     readonly lastOwnerLost: number | null;
     readonly cause: 'start' | 'restart' | 'switchover' | 'failover';
     readonly replication: Replication | null;
+    /** In prepareMove: the part of this node, and the name of the other one. */
+    readonly move: { readonly side: 'owner' | 'target'; readonly peer: string } | null;
     readonly parameters: Readonly<Record<string, any>>;
     param(name: string): any;
     readonly peers: readonly Peer[];
@@ -264,6 +266,8 @@ declare namespace ark {
     fence?(ctx: Context): boolean | Promise<boolean>;
     fenceCheck?(ctx: Context): Finding[] | Promise<Finding[]>;
     nodeCheck?(ctx: Context): NodeVerdict | Promise<NodeVerdict>;
+    /** Runs on the owner and on the target before a planned move; throw to refuse it. */
+    prepareMove?(ctx: Context): unknown;
   }
 }
 

@@ -135,6 +135,10 @@ class Replication(Dict[str, Any]):
     rebuild: bool
     secret: str
 
+class Move(Dict[str, Any]):
+    side: Literal["owner", "target"]
+    peer: str
+
 class ExecResult(Dict[str, Any]):
     ok: bool
     exit_code: int
@@ -174,6 +178,7 @@ class Context:
     last_owner_lost: Optional[int]
     cause: Literal["start", "restart", "switchover", "failover"]
     replication: Optional[Replication]
+    move: Optional[Move]
     parameters: Mapping[str, Any]
     def param(self, name: str) -> Any: ...
     peers: Sequence[Peer]

@@ -71,7 +71,13 @@ public enum Ability {
      *
      * @since 0.4.0
      */
-    NO_CHECK_AFTER_REMOVE;
+    NO_CHECK_AFTER_REMOVE,
+    /**
+     * Prepares or refuses a planned move: {@link MovePreparation}.
+     *
+     * @since 0.4.0
+     */
+    PREPARE_MOVE;
 
     /**
      * Adds what a kit declares about itself to the abilities of its interfaces.
@@ -128,6 +134,9 @@ public enum Ability {
         }
         if (kit instanceof NodeCheck) {
             found.add(NODE_CHECK);
+        }
+        if (kit instanceof MovePreparation) {
+            found.add(PREPARE_MOVE);
         }
         return Set.copyOf(found);
     }

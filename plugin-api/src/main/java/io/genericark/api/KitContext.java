@@ -60,6 +60,16 @@ public interface KitContext {
     }
 
     /**
+     * The move that is being prepared.
+     *
+     * @return empty outside of {@link MovePreparation#prepareMove}
+     * @since 0.4.0
+     */
+    default Optional<MovePreparation.Move> move() {
+        return Optional.empty();
+    }
+
+    /**
      * The parameters of the resource.
      *
      * @return the parameters, validated and with defaults filled in

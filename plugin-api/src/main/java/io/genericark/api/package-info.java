@@ -13,7 +13,8 @@
  *   <li>Optional features, one small interface each: {@link io.genericark.api.Plannable},
  *       {@link io.genericark.api.Preflight}, {@link io.genericark.api.DeepCheck}, {@link io.genericark.api.Traceable},
  *       {@link io.genericark.api.Snapshottable}, {@link io.genericark.api.StandbyCheck},
- *       {@link io.genericark.api.Fencing}, {@link io.genericark.api.DataCheck}, {@link io.genericark.api.NodeCheck}.
+ *       {@link io.genericark.api.Fencing}, {@link io.genericark.api.DataCheck}, {@link io.genericark.api.NodeCheck},
+ *       {@link io.genericark.api.MovePreparation}.
  *   <li>External calls for scripts: {@link io.genericark.api.ScriptLibrary}.
  *   <li>A fast first action: {@link io.genericark.api.Warmable}.
  * </ul>

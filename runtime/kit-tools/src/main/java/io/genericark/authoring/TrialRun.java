@@ -74,7 +74,7 @@ public final class TrialRun implements AutoCloseable {
     public Duration timeout(KitAction action) {
         var timeouts = kit.descriptor().timeouts();
         return switch (action) {
-            case RESTORE, DEEP_CHECK -> timeouts.restore();
+            case RESTORE, DEEP_CHECK, PREPARE_MOVE -> timeouts.restore();
             case REMOVE -> timeouts.remove();
             case RECOVER -> timeouts.recover();
             default -> timeouts.quickCheck();

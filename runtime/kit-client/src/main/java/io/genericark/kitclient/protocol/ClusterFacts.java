@@ -10,8 +10,18 @@ import java.util.Optional;
  *
  * @param replication empty unless the resource has a replication policy
  * @param replica for {@link KitAction#WATCH_REPLICA}, this node's copy of the database that the resource depends on
+ * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
  */
 public record ClusterFacts(
-        Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
+        Ownership ownership,
+        Optional<Replicable.Context> replication,
+        Optional<ReplicaWatcher.Replica> replica,
+        Optional<String> target) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
+
+    /** While no move is prepared. */
+    public ClusterFacts(
+            Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
+        this(ownership, replication, replica, Optional.empty());
+    }
 }

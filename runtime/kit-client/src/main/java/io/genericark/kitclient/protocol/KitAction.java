@@ -121,7 +121,14 @@ public enum KitAction {
             Effect.READS,
             Cancelled.NEVER,
             Script.IF_EXECUTABLE,
-            "node check (judges the health of the machine)");
+            "node check (judges the health of the machine)"),
+    PREPARE_MOVE(
+            "prepareMove",
+            Ability.PREPARE_MOVE,
+            Effect.READS,
+            Cancelled.BY_START_OR_STOP,
+            Script.IF_EXECUTABLE,
+            "prepares or refuses a planned move");
 
     /** The functions or files that a script kit can have. */
     public static final List<KitAction> FUNCTIONS = Arrays.stream(values())

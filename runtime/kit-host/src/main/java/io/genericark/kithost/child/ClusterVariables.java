@@ -25,6 +25,10 @@ final class ClusterVariables {
                         .map(at -> Long.toString(at.toEpochMilli()))
                         .orElse(""));
         variables.put("ARK_CAUSE", ownership.cause().name().toLowerCase(Locale.ROOT));
+        ctx.move().ifPresent(move -> {
+            variables.put("ARK_MOVE_SIDE", move.side().name().toLowerCase(Locale.ROOT));
+            variables.put("ARK_MOVE_PEER", move.peer());
+        });
         ctx.replication().ifPresent(replication -> variables.putAll(of(replication)));
         return variables;
     }

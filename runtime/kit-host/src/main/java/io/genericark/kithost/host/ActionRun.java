@@ -3,6 +3,8 @@ package io.genericark.kithost.host;
 import io.genericark.api.Gate;
 import io.genericark.api.KitException;
 import io.genericark.api.LetGoStep;
+import io.genericark.api.MovePreparation.Move;
+import io.genericark.api.MovePreparation.Side;
 import io.genericark.api.Ownership;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
@@ -341,6 +343,19 @@ final class ActionRun implements HostContext {
     @Override
     public Optional<Replicable.Context> replication() {
         return request.facts().replication();
+    }
+
+    /** In {@code ark kit run} no move is under way, so the owner gets its first peer as the target. */
+    @Override
+    public Optional<Move> move() {
+        if (request.action() != KitAction.PREPARE_MOVE) {
+            return Optional.empty();
+        }
+        String owner = ownership().owner().orElse(node());
+        String target = request.facts()
+                .target()
+                .orElse(peers().isEmpty() ? "other" : peers().getFirst().name());
+        return Optional.of(owner.equals(node()) ? new Move(Side.OWNER, target) : new Move(Side.TARGET, owner));
     }
 
     @Override

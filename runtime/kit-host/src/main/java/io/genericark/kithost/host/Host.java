@@ -40,6 +40,8 @@ public final class Host {
     /** How long a stopped action may take to end before the process exits. */
     private static final Duration GRACE = Duration.ofSeconds(4);
 
+    private static final String PREPARATIONS = " prepareMove";
+
     private final HostSettings settings;
     private final String hostId;
     private final Catalogue catalogue;
@@ -170,14 +172,20 @@ public final class Host {
         ActionRun run = new ActionRun(request, settings, hostId, rights, out);
         rights.reached(request.tag(), request.epoch());
         synchronized (this) {
-            Deque<ActionRun> lane = lanes.computeIfAbsent(request.tag(), tag -> new ArrayDeque<>());
+            Deque<ActionRun> lane = lanes.computeIfAbsent(laneOf(request), _ -> new ArrayDeque<>());
             giveWay(lane, request);
+            giveWay(lanes.getOrDefault(request.tag() + PREPARATIONS, new ArrayDeque<>()), request);
             lane.add(run);
             if (lane.size() > 1) {
                 return;
             }
         }
         launch(run);
+    }
+
+    /** A preparation may take long, and the service has to be checked and replicated meanwhile. */
+    private static String laneOf(ActionRequest request) {
+        return request.action() == KitAction.PREPARE_MOVE ? request.tag() + PREPARATIONS : request.tag();
     }
 
     private void giveWay(Deque<ActionRun> lane, ActionRequest request) {
@@ -239,10 +247,10 @@ public final class Host {
     }
 
     private synchronized @Nullable ActionRun leave(ActionRun run) {
-        Deque<ActionRun> lane = lanes.getOrDefault(run.request().tag(), new ArrayDeque<>());
+        Deque<ActionRun> lane = lanes.getOrDefault(laneOf(run.request()), new ArrayDeque<>());
         lane.remove(run);
         if (lane.isEmpty()) {
-            lanes.remove(run.request().tag());
+            lanes.remove(laneOf(run.request()));
         }
         return lane.peek();
     }
@@ -263,14 +271,15 @@ public final class Host {
         }
     }
 
-    /** No resource waits for a check of the machine, so it must not end a restore or a remove that runs. */
+    /** No resource waits for a check of the machine or a preparation, so it must not end a restore or a remove that runs. */
     private synchronized boolean canWait(ActionRun run) {
-        return run.request().action() == KitAction.NODE_CHECK
+        return Set.of(KitAction.NODE_CHECK, KitAction.PREPARE_MOVE)
+                        .contains(run.request().action())
                 && lanes.values().stream()
                         .anyMatch(lane -> lane.element().request().action().changes());
     }
 
     private synchronized boolean isThere(ActionRun run) {
-        return lanes.getOrDefault(run.request().tag(), new ArrayDeque<>()).contains(run);
+        return lanes.getOrDefault(laneOf(run.request()), new ArrayDeque<>()).contains(run);
     }
 }

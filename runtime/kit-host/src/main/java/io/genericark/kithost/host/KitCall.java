@@ -6,6 +6,7 @@ import io.genericark.api.Fencing;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.NodeCheck;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
@@ -189,6 +190,13 @@ final class KitCall {
                 kit instanceof Fencing fencing ? Answer.examined(fencing.fenceCheck(ctx)) : unsupported(kit, action);
             case FOLLOW, UNFOLLOW, POSITION, LEAD ->
                 kit instanceof Replicable replicable ? replicate(replicable, action, ctx) : unsupported(kit, action);
+            case PREPARE_MOVE -> {
+                if (!(kit instanceof MovePreparation preparation)) {
+                    yield unsupported(kit, action);
+                }
+                preparation.prepareMove(ctx);
+                yield Answer.of(Outcome.OK, "");
+            }
             case WATCH_REPLICA -> {
                 if (!(kit instanceof ReplicaWatcher watcher)) {
                     yield unsupported(kit, action);

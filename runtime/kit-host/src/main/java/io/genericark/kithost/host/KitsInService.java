@@ -47,7 +47,7 @@ final class KitsInService {
     private record HeldBack(KeptKit kept, String failedKey) {}
 
     private static final Set<KitAction> OF_A_RUNNING_SERVICE =
-            Set.of(KitAction.QUICK_CHECK, KitAction.DEEP_CHECK, KitAction.DATA_CHECK);
+            Set.of(KitAction.QUICK_CHECK, KitAction.DEEP_CHECK, KitAction.DATA_CHECK, KitAction.PREPARE_MOVE);
 
     /** An action starts after such a load, however short its timeout. */
     private static final long SHORT_LOAD_MILLIS = 4_000;

@@ -291,6 +291,11 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
                 ownership.lastOwnerLost().map(Instant::toEpochMilli).orElse(null));
         facts.put("cause", ownership.cause().name().toLowerCase(Locale.ROOT));
         facts.put("replication", ctx.replication().orElse(null));
+        facts.put(
+                "move",
+                ctx.move()
+                        .map(move -> Map.of("side", move.side().name().toLowerCase(Locale.ROOT), "peer", move.peer()))
+                        .orElse(null));
         return JSON.writeValueAsString(facts);
     }
 

@@ -8,6 +8,7 @@ import io.genericark.api.Health;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.NodeCheck;
 import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
@@ -33,7 +34,15 @@ import tools.jackson.databind.JsonNode;
  * <p>Thread-safe; blocks as its script does.
  */
 abstract class ScriptKit
-        implements RecoveryKit, DeepCheck, StandbyCheck, DataCheck, Fencing, Replicable, NodeCheck, LocalCheck {
+        implements RecoveryKit,
+                DeepCheck,
+                StandbyCheck,
+                DataCheck,
+                Fencing,
+                Replicable,
+                NodeCheck,
+                MovePreparation,
+                LocalCheck {
 
     private final KitDescriptor descriptor;
     private final Set<Ability> abilities;
@@ -152,6 +161,11 @@ abstract class ScriptKit
     @Override
     public final List<Preflight.Finding> standbyCheck(KitContext ctx) throws KitException {
         return findingsBy(KitAction.STANDBY_CHECK, ctx);
+    }
+
+    @Override
+    public final void prepareMove(KitContext ctx) throws KitException {
+        perform(KitAction.PREPARE_MOVE, ctx);
     }
 
     @Override

@@ -87,6 +87,7 @@
     lastOwnerLost: cluster.lastOwnerLost ?? null,
     cause: cluster.cause,
     replication: cluster.replication ?? null,
+    move: cluster.move ?? null,
     peers: Object.freeze(peers ?? []),
     dryRun: dryRun === true,
     parameters: Object.freeze(parameters),

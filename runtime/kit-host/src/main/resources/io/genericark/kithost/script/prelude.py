@@ -9,7 +9,7 @@ import types
 
 MARGIN = 100  # milliseconds before the action times out, so that the kit's own message is reported
 VARIABLE_ARGUMENTS = 0x04  # the flag of a code object for *args
-LIKE_PROGRAMS = ("restore", "remove", "recover", "quickCheck", "deepCheck")  # sys.exit(0) is their success
+LIKE_PROGRAMS = ("restore", "remove", "recover", "quickCheck", "deepCheck", "prepareMove")  # sys.exit(0) is their success
 KINDS = ("TRANSIENT", "INDETERMINATE", "DENIED", "BROKEN", "NOT_STARTED")
 FAILURES = {"builtins.ConnectionRefusedError", "builtins.ProcessLookupError", "urllib.error.HTTPError",
             "requests.exceptions.HTTPError", "subprocess.CalledProcessError"}
@@ -124,6 +124,7 @@ class Context:
         own = self.__dict__
         own.update((snake(name), value) for name, value in json.loads(facts).items())
         own["peers"] = [Fields(peer) for peer in own.get("peers", [])]
+        own["move"] = own.get("move") and Fields(own["move"])
         if own.get("replication"):
             replication = own["replication"] = Fields(own["replication"])
             replication["acknowledgers"] = Fields(replication.acknowledgers)

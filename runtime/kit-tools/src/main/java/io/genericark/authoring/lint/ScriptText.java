@@ -20,6 +20,7 @@ final class ScriptText {
             KitAction.FENCE,
             KitAction.FENCE_CHECK,
             KitAction.NODE_CHECK,
+            KitAction.PREPARE_MOVE,
             KitAction.FOLLOW,
             KitAction.UNFOLLOW,
             KitAction.POSITION,

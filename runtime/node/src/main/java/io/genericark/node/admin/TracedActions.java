@@ -65,8 +65,11 @@ record TracedActions(NodeId self, KitHosts kitHosts) {
 
     private AdminReply run(ClusterState state, Resource resource, KitAction action, long askedMillis)
             throws InterruptedException {
-        var usualMillis =
-                resource.policy().timeoutMillis(action == KitAction.DEEP_CHECK ? Action.RESTORE : Action.QUICK_CHECK);
+        var usualMillis = resource.policy()
+                .timeoutMillis(
+                        action == KitAction.DEEP_CHECK || action == KitAction.PREPARE_MOVE
+                                ? Action.RESTORE
+                                : Action.QUICK_CHECK);
         var millis = askedMillis > 0 ? Math.min(askedMillis, LONGEST_MILLIS) : usualMillis;
         var parameters = action.isReadOnly() || action == KitAction.DATA_CHECK
                 ? state.placementOf(resource.tag()).parametersOn(self, resource)

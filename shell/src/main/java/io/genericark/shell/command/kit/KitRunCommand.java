@@ -64,7 +64,8 @@ final class KitRunCommand implements Callable<Integer> {
             KitAction.PLAN,
             KitAction.PREFLIGHT,
             KitAction.STANDBY_CHECK,
-            KitAction.DATA_CHECK);
+            KitAction.DATA_CHECK,
+            KitAction.PREPARE_MOVE);
     private static final Map<String, String> OCF_WORDS =
             Map.of("start", "restore", "stop", "remove", "monitor", "quickCheck");
     private static final Duration NODE_ANSWERS_WITHIN = Duration.ofSeconds(10);
@@ -102,7 +103,8 @@ final class KitRunCommand implements Callable<Integer> {
             index = "1",
             paramLabel = "ACTION",
             completionCandidates = ActionNames.class,
-            description = "restore, remove, quickCheck, recover, deepCheck, plan, preflight, standbyCheck or dataCheck")
+            description =
+                    "restore, remove, quickCheck, recover, deepCheck, plan, preflight, standbyCheck, dataCheck or prepareMove")
     private String word = "";
 
     @Option(
