@@ -6,7 +6,6 @@ import io.genericark.process.Platform;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
@@ -88,7 +87,7 @@ final class Machine {
         } catch (InterruptedException ctrlC) {
             answer = Optional.empty();
         } catch (ExecutionException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot read from the terminal: {}", e.getCause()));
+            throw Exit.FAILED.failure("cannot read from the terminal: {}", e.getCause());
         }
         if (answer.isEmpty()) {
             System.err.println();

@@ -102,7 +102,8 @@ final class ClusterTexts {
 
     /** The messages that have no values. {@link MessageCatalogueTest} checks the others. */
     static List<Text> phrases() {
-        return arguments("/(core|shell|shell/[a-z]+)/src/", "Message\\.of|page\\.say", 0, 0).stream()
+        var calls = "Message\\.of|page\\.say|Exit\\.\\w+\\.failure|(ark\\.)?(tell|say)";
+        return arguments("/(core|shell|shell/[a-z]+)/src/", calls, 0, 0).stream()
                 .filter(each -> !each.text().contains("{}") && !each.text().contains(SourceTexts.VALUE))
                 .toList();
     }

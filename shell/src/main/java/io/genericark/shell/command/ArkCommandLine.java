@@ -11,6 +11,7 @@ import io.genericark.shell.command.cluster.ImportCommand;
 import io.genericark.shell.command.cluster.InitCommand;
 import io.genericark.shell.command.cluster.StoreCommand;
 import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.completion.Completions;
 import io.genericark.shell.command.drill.DrillCommand;
 import io.genericark.shell.command.help.HelpText;
 import io.genericark.shell.command.history.AuditCommand;
@@ -187,7 +188,7 @@ public final class ArkCommandLine {
                 "ark " + String.join(" ", parsed.originalArgs()) + " failed unexpectedly; please report it", e);
     }
 
-    /** Passes the root to commands, so that they find console, node and format; creates everything else as usual. */
+    /** Passes the root to completions, and the grammar to commands that run other commands; creates everything else as usual. */
     private record Factory(Ark ark) implements IFactory {
         @Override
         public <K> K create(Class<K> type) throws Exception {
@@ -202,11 +203,12 @@ public final class ArkCommandLine {
                     if (parameters.equals(List.of(DefinitionFile.Grammar.class))) {
                         return type.cast(constructor.newInstance(grammar));
                     }
-                    if (parameters.equals(List.of(Ark.class, DefinitionFile.Grammar.class))) {
-                        return type.cast(constructor.newInstance(ark, grammar));
-                    }
                 }
-                return CommandLine.defaultFactory().create(type);
+                var created = CommandLine.defaultFactory().create(type);
+                if (created instanceof Completions completions) {
+                    completions.bind(ark);
+                }
+                return created;
             } catch (InvocationTargetException e) {
                 throw new IllegalStateException("cannot create " + type, e);
             }

@@ -1,6 +1,6 @@
 package io.genericark.shell.command;
 
-import io.genericark.shell.command.common.Ark;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,29 +19,23 @@ import picocli.CommandLine.Parameters;
             "  zsh, in ~/.zshrc:       source <(ark completion zsh)",
             "  fish, in config.fish:   ark completion fish | source"
         })
-final class CompletionCommand implements Callable<Integer> {
+final class CompletionCommand extends Subcommand implements Callable<Integer> {
     private enum LoginShell {
         BASH,
         ZSH,
         FISH
     }
 
-    private final Ark ark;
-
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
     private LoginShell shell = LoginShell.BASH;
-
-    CompletionCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Override
     public Integer call() throws IOException {
         var name = "completion." + shell.name().toLowerCase(Locale.ROOT);
         try (var script = Objects.requireNonNull(CompletionCommand.class.getResourceAsStream(name), name)) {
-            ark.console().out().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            ark().console().out().print(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         }
-        ark.console().out().flush();
+        ark().console().out().flush();
         return Exit.OK.code();
     }
 }

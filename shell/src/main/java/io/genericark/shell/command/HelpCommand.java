@@ -1,9 +1,7 @@
 package io.genericark.shell.command;
 
-import io.genericark.core.Message;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.help.HelpText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,27 +28,22 @@ final class HelpCommand extends Subcommand implements Callable<Integer> {
         var command = Objects.requireNonNull(spec).root().commandLine();
         var name = path.size() == 1 ? path.getFirst() : "";
         var root = command.getCommandSpec();
-        var topic = ShellCommand.of(name)
-                .map(ShellCommand::help)
-                .or(() -> new HelpText(ark().console().page()).topic(root, name));
+        var topic = ShellCommand.of(name).map(ShellCommand::help).or(() -> new HelpText(page()).topic(root, name));
         if (topic.isPresent()) {
             ark().console().out().print(topic.get());
             ark().console().out().flush();
             return Exit.OK.code();
         }
         if (HelpText.PROGRAMS.contains(name)) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND, Message.of("{} is another program. Next: ark {} --help", name, name));
+            throw Exit.NOT_FOUND.failure("{} is another program. Next: ark {} --help", name, name);
         }
         for (var word : path) {
             var next = command.getSubcommands().get(word);
             if (next == null) {
-                throw new CommandFailure(
-                        Exit.NOT_FOUND,
-                        Message.of(
-                                "there is no command '{}' in {}. Next: ark help",
-                                word,
-                                command.getCommandSpec().qualifiedName()));
+                throw Exit.NOT_FOUND.failure(
+                        "there is no command '{}' in {}. Next: ark help",
+                        word,
+                        command.getCommandSpec().qualifiedName());
             }
             command = next;
         }

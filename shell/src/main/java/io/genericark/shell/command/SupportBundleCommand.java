@@ -6,15 +6,15 @@ import io.genericark.codec.Codec;
 import io.genericark.config.ArkConfig;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigRefusedException;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.logging.LineFormats;
 import io.genericark.logging.RecentLines;
 import io.genericark.process.Platform;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.NodeConfigFile;
 import io.genericark.shell.command.common.PasswordHints;
+import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
             "nodes, configuration, and facts about this machine. Only you can read the file.",
             "Works without quorum, and when no node runs here."
         })
-final class SupportBundleCommand implements Callable<Integer> {
+final class SupportBundleCommand extends Subcommand implements Callable<Integer> {
     private static final Duration LONGEST = Duration.ofMinutes(1);
     private static final int LOG_LINES = 10_000;
     private static final int LONGEST_FILE = 4 << 20;
@@ -84,8 +84,6 @@ final class SupportBundleCommand implements Callable<Integer> {
 
     private record Written(String file, long bytes, List<String> parts, List<Bundle.Missing> missing) {}
 
-    private final Ark ark;
-
     @Option(
             names = "--file",
             paramLabel = "FILE",
@@ -99,20 +97,16 @@ final class SupportBundleCommand implements Callable<Integer> {
                     "the configuration of the node on this machine; default: that of the running node, else /etc/ark/ark.conf")
     private @Nullable Path givenConfig;
 
-    SupportBundleCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var target = file == null ? Path.of("ark-support-" + now() + ".zip") : file;
         var redaction = new Redaction(PasswordHints::isPassword);
-        var snapshot = snapshot();
+        var snapshot = snapshotIfReachable();
         snapshot.ifPresent(seen -> redaction.addAllIn(Codec.mapper().valueToTree(seen.state())));
         var written = write(target, redaction, snapshot);
-        var language = ark.console().language();
+        var language = ark().console().language();
         var kilobytes = (written.bytes() + 1023) / 1024;
-        ark.print(
+        print(
                 () -> language.text(
                                 "wrote {}: {} KB, {} parts",
                                 written.file(),
@@ -121,12 +115,11 @@ final class SupportBundleCommand implements Callable<Integer> {
                 () -> Json.document("ark.support-bundle/1", written),
                 () -> List.of(written.file()));
         byReason(written.missing())
-                .forEach((why, parts) -> ark.tell(Message.of(
+                .forEach((why, parts) -> tell(
                         "note: missing: {}: {}",
                         parts.stream().map(language::text).collect(Collectors.joining(", ")),
-                        why)));
-        ark.tell(
-                "Passwords, keys and tokens that ark recognizes were removed. Look through the file before you send it.");
+                        why));
+        tell("Passwords, keys and tokens that ark recognizes were removed. Look through the file before you send it.");
         return Exit.OK.code();
     }
 
@@ -141,12 +134,12 @@ final class SupportBundleCommand implements Callable<Integer> {
     private String now() {
         return DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss")
                 .withZone(ZoneOffset.UTC)
-                .format(Instant.ofEpochMilli(ark.console().time().nowMillis()));
+                .format(Instant.ofEpochMilli(nowMillis()));
     }
 
-    private Optional<ClusterSnapshot> snapshot() {
+    private Optional<ClusterSnapshot> snapshotIfReachable() {
         try {
-            return Optional.of(ark.node().snapshot());
+            return Optional.of(snapshot());
         } catch (CommandFailure noNode) {
             return Optional.empty(); // each part that needs the node says why it is missing
         }
@@ -177,16 +170,12 @@ final class SupportBundleCommand implements Callable<Integer> {
             return new Written(
                     target.toAbsolutePath().toString(), Files.size(target), bundle.parts(), bundle.missing());
         } catch (FileAlreadyExistsException e) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of("{} already exists and is not overwritten. Next: choose another file", target));
+            throw UserFile.taken(target);
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "{} was not written: {}. Next: choose a file in a directory with free space that you may write to",
-                            target,
-                            e));
+            throw Exit.FAILED.failure(
+                    "{} was not written: {}. Next: choose a file in a directory with free space that you may write to",
+                    target,
+                    e);
         } finally {
             if (created && !done) {
                 target.toFile().delete(); // half a bundle would mislead
@@ -202,9 +191,9 @@ final class SupportBundleCommand implements Callable<Integer> {
                 new PrintWriter(err),
                 () -> Page.PLAIN,
                 Console.Person.NOBODY,
-                ark.console().time());
+                ark().console().time());
         var run = Thread.ofVirtual()
-                .start(() -> ArkCommandLine.on(ark.node(), console)
+                .start(() -> ArkCommandLine.on(ark().node(), console)
                         .execute(shown.command().split(" ")));
         if (!run.join(LONGEST)) {
             run.interrupt();
@@ -226,7 +215,7 @@ final class SupportBundleCommand implements Callable<Integer> {
     private void addLogs(Bundle bundle, ClusterSnapshot snapshot) throws IOException, InterruptedException {
         var nodes = new TreeSet<NodeId>(snapshot.state().nodes().keySet());
         nodes.add(snapshot.report().node());
-        var reader = new NodeLogReader(ark.node(), 0, Level.TRACE, "");
+        var reader = new NodeLogReader(ark().node(), 0, Level.TRACE, "");
         var found = EachNode.ask(nodes, node -> reader.latest(node, LOG_LINES));
         for (var node : found.answers().entrySet()) {
             bundle.add(
@@ -239,7 +228,7 @@ final class SupportBundleCommand implements Callable<Integer> {
 
     /** What is on this machine, whether the node runs or not. Its secrets are read first, to remove them from everything. */
     private void addFiles(Bundle bundle, Redaction redaction) throws IOException {
-        var config = NodeConfigFile.of(ark, givenConfig);
+        var config = NodeConfigFile.of(ark(), givenConfig);
         if (!Files.exists(config)) {
             bundle.isMissing("files of the node", "there is no " + config + ". Next: ark support-bundle --config FILE");
             return;

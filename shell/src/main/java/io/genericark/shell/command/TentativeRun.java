@@ -8,7 +8,6 @@ import io.genericark.messages.Language;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
@@ -102,14 +101,14 @@ final class TentativeRun implements Time {
 
     private void leaveToClient() {
         if (abandon()) {
-            throw new CommandFailure(Exit.INTERRUPTED, "interrupted");
+            throw Exit.INTERRUPTED.failure("interrupted");
         }
     }
 
     private AdminReply askNode(AdminRequest request) {
         if (request instanceof AdminRequest.Submit) {
             if (!begin() || caller.isGone()) {
-                throw new CommandFailure(Exit.INTERRUPTED, "interrupted");
+                throw Exit.INTERRUPTED.failure("interrupted");
             }
         } else if (!isCheap(request)) {
             leaveToClient();

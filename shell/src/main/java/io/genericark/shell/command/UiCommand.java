@@ -1,9 +1,7 @@
 package io.genericark.shell.command;
 
 import io.genericark.admin.Permission;
-import io.genericark.core.Message;
 import io.genericark.shell.command.common.Subcommand;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,7 +53,7 @@ final class UiCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (link && (service || readOnly)) {
-            throw new CommandFailure(Exit.USAGE, "--link cannot be combined with --service or --read-only");
+            throw Exit.USAGE.failure("--link cannot be combined with --service or --read-only");
         }
         var page = ServiceLoader.load(WebPage.class, WebPage.class.getClassLoader())
                 .findFirst()
@@ -70,25 +68,23 @@ final class UiCommand extends Subcommand implements Callable<Integer> {
 
     private WebPage.Options options() {
         if (port < 0 || port > HIGHEST_PORT) {
-            throw new CommandFailure(Exit.USAGE, Message.of("--port must be from 0 to {}, not {}", HIGHEST_PORT, port));
+            throw Exit.USAGE.failure("--port must be from 0 to {}, not {}", HIGHEST_PORT, port);
         }
         var socket = new InetSocketAddress(listen, port);
         var address = socket.getAddress();
         if (address == null) {
-            throw new CommandFailure(Exit.USAGE, Message.of("--listen: {} is no address, or not a known name", listen));
+            throw Exit.USAGE.failure("--listen: {} is no address, or not a known name", listen);
         }
         if ((certificate == null) != (key == null)) {
-            throw new CommandFailure(Exit.USAGE, "TLS needs both --tls-cert FILE and --tls-key FILE");
+            throw Exit.USAGE.failure("TLS needs both --tls-cert FILE and --tls-key FILE");
         }
         if (certificate == null && !address.isLoopbackAddress()) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "on {}, others could read the link and use your rights. Next: add --tls-cert FILE --tls-key FILE,"
-                                    + " or use a tunnel: ssh -L {}:127.0.0.1:{} HOST",
-                            listen,
-                            port,
-                            port));
+            throw Exit.USAGE.failure(
+                    "on {}, others could read the link and use your rights. Next: add --tls-cert FILE --tls-key FILE,"
+                            + " or use a tunnel: ssh -L {}:127.0.0.1:{} HOST",
+                    listen,
+                    port,
+                    port);
         }
         return new WebPage.Options(
                 socket, host(address), certificate, key, readOnly ? Permission.READ : Permission.CHANGE, service);
@@ -96,17 +92,14 @@ final class UiCommand extends Subcommand implements Callable<Integer> {
 
     private String host(InetAddress address) {
         if (name == null && address.isAnyLocalAddress()) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of("a link cannot point to {}. Next: add --name HOST, as in the certificate", listen));
+            throw Exit.USAGE.failure("a link cannot point to {}. Next: add --name HOST, as in the certificate", listen);
         }
         var host = name == null ? listen : name;
         if (host.matches("[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
             return "[" + host + "]";
         }
         if (!host.matches("[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+\\]")) {
-            throw new CommandFailure(
-                    Exit.USAGE, Message.of("--name: '{}' is not a host name; leave out scheme and port", host));
+            throw Exit.USAGE.failure("--name: '{}' is not a host name; leave out scheme and port", host);
         }
         return host;
     }

@@ -1,5 +1,6 @@
 package io.genericark.shell.definition;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -37,7 +38,9 @@ final class DefinitionChanges {
         wanted.pushed().forEach((name, push) -> {
             var now = pushed.get(name);
             if (now == null || !now.covers(push)) {
-                var to = push.to().isEmpty() ? "all nodes" : list(push.to());
+                var to = push.to().isEmpty()
+                        ? "all nodes"
+                        : Message.words(push.to()).text();
                 changes.add(
                         now == null ? Change.Kind.CREATE : Change.Kind.CHANGE,
                         name,
@@ -214,9 +217,5 @@ final class DefinitionChanges {
                     "priority " + step.priority() + " on " + step.node(),
                     new Command.Extend(next.tag(), step.node(), step.priority()));
         }
-    }
-
-    private static String list(SortedSet<NodeId> nodes) {
-        return nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
     }
 }

@@ -58,8 +58,7 @@ public record Console(
     /** True if the answer is yes; fails without a terminal. */
     public boolean confirms(String question) {
         if (!canAsk()) {
-            throw new CommandFailure(
-                    Exit.USAGE, "this needs confirmation, and there is no terminal to ask on; pass --yes");
+            throw Exit.USAGE.failure("this needs confirmation, and there is no terminal to ask on; pass --yes");
         }
         var answer = person.ask(language.text(question) + " [y/N] ").orElse("");
         return answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes");

@@ -1,6 +1,5 @@
 package io.genericark.shell.session;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import java.time.Duration;
 import java.util.Collection;
@@ -54,10 +53,7 @@ public record EachNode<T>(SortedMap<NodeId, T> answers, SortedMap<NodeId, Comman
                     } catch (CommandFailure e) {
                         missing.put(node, e);
                     } catch (RuntimeException e) {
-                        missing.put(
-                                node,
-                                new CommandFailure(
-                                        Exit.FAILED, Message.of("cannot read the answer of {}: {}", node, e)));
+                        missing.put(node, Exit.FAILED.failure("cannot read the answer of {}: {}", node, e));
                     }
                 }))
                 .toList();

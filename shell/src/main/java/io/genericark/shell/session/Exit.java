@@ -1,5 +1,8 @@
 package io.genericark.shell.session;
 
+import io.genericark.core.Message;
+import org.jspecify.annotations.Nullable;
+
 /** The exit codes of commands. */
 public enum Exit {
     OK(0),
@@ -24,5 +27,14 @@ public enum Exit {
 
     public int code() {
         return code;
+    }
+
+    /** The failure of a command that ends with this code. */
+    public CommandFailure failure(String template, @Nullable Object... values) {
+        return failure(Message.of(template, values));
+    }
+
+    public CommandFailure failure(Message message) {
+        return new CommandFailure(this, message);
     }
 }

@@ -4,7 +4,6 @@ import io.genericark.admin.AdminClient;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.DurationText;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
@@ -111,12 +110,10 @@ public final class NodeAccess {
                 throw new IOException(
                         Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
             } catch (TimeoutException e) {
-                throw new CommandFailure(
-                        Exit.UNREACHABLE,
-                        Message.of(
-                                "the node on {} has not answered for {}. Next: systemctl status ark",
-                                socket,
-                                DurationText.text(longest.toMillis())));
+                throw Exit.UNREACHABLE.failure(
+                        "the node on {} has not answered for {}. Next: systemctl status ark",
+                        socket,
+                        DurationText.text(longest.toMillis()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new ClosedByInterruptException();
@@ -318,29 +315,21 @@ public final class NodeAccess {
     private static AdminReply checked(AdminRequest request, AdminReply answer) {
         if (answer instanceof AdminReply.Failed(AdminReply.Failure failure, String text)) {
             throw switch (failure) {
-                case BAD_REQUEST ->
-                    new CommandFailure(
-                            Exit.FAILED, Message.of("the node rejected the request: {}. Nothing was done.", text));
+                case BAD_REQUEST -> Exit.FAILED.failure("the node rejected the request: {}. Nothing was done.", text);
                 case NO_QUORUM ->
-                    new CommandFailure(
-                            Exit.REFUSED,
-                            Message.of(
-                                    "NO QUORUM, so nothing was done: {}. Next: ark quorum status, ark node list",
-                                    text));
+                    Exit.REFUSED.failure(
+                            "NO QUORUM, so nothing was done: {}. Next: ark quorum status, ark node list", text);
                 case UNKNOWN ->
-                    new CommandFailure(
-                            Exit.FAILED,
-                            Message.of(
-                                    "the result is unknown: {}. Check before you repeat the command: ark status, ark events",
-                                    text));
-                case NOT_FOUND -> new CommandFailure(Exit.NOT_FOUND, text);
-                case REFUSED -> new CommandFailure(Exit.REFUSED, text);
-                case NOT_PERMITTED -> new CommandFailure(Exit.NOT_PERMITTED, text);
+                    Exit.FAILED.failure(
+                            "the result is unknown: {}. Check before you repeat the command: ark status, ark events",
+                            text);
+                case NOT_FOUND -> Exit.NOT_FOUND.failure(text);
+                case REFUSED -> Exit.REFUSED.failure(text);
+                case NOT_PERMITTED -> Exit.NOT_PERMITTED.failure(text);
                 case UNAVAILABLE ->
                     request instanceof AdminRequest.ToNode
-                            ? new CommandFailure(Exit.UNREACHABLE, text) // it names the node
-                            : new CommandFailure(
-                                    Exit.UNREACHABLE, Message.of("this node cannot do this now: {}", text));
+                            ? Exit.UNREACHABLE.failure(text) // it names the node
+                            : Exit.UNREACHABLE.failure("this node cannot do this now: {}", text);
             };
         }
         return answer;
@@ -349,25 +338,22 @@ public final class NodeAccess {
     private CommandFailure unreachable(IOException e) {
         // an interrupt may close the channel of a thread that has already reacted to it
         if (e instanceof ClosedByInterruptException || Thread.currentThread().isInterrupted()) {
-            return new CommandFailure(Exit.INTERRUPTED, "interrupted");
+            return Exit.INTERRUPTED.failure("interrupted");
         }
         var text = Objects.requireNonNullElseGet(e.getMessage(), e::toString);
         if (SystemErrors.isDenied(e)) {
-            return new CommandFailure(
-                    Exit.NOT_PERMITTED,
-                    Message.of(
-                            "no permission to use {}. Next: use sudo, or join the group named by ark.node.admin-group"
-                                    + " (for operators: ark.node.operator-group; for read access only: ark.node.read-group)",
-                            socket));
+            return Exit.NOT_PERMITTED.failure(
+                    "no permission to use {}. Next: use sudo, or join the group named by ark.node.admin-group"
+                            + " (for operators: ark.node.operator-group; for read access only: ark.node.read-group)",
+                    socket);
         }
-        return new CommandFailure(Exit.UNREACHABLE, text);
+        return Exit.UNREACHABLE.failure(text);
     }
 
     private static <T extends AdminReply> T expect(Class<T> expected, AdminReply answer) {
         if (expected.isInstance(answer)) {
             return expected.cast(answer);
         }
-        throw new CommandFailure(
-                Exit.FAILED, "unexpected reply from the node; check that it runs the same version of ark");
+        throw Exit.FAILED.failure("unexpected reply from the node; check that it runs the same version of ark");
     }
 }

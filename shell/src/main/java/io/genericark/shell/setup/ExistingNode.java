@@ -5,9 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.Hocon;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.store.objects.StoreAddress;
 import io.genericark.store.objects.StoreAddressException;
@@ -47,12 +45,10 @@ public record ExistingNode(NodeId name, ClusterSettings cluster, Path keyFile) {
                     cluster,
                     place.directory().resolve(all.getString("ark.cluster.key-file"))));
         } catch (IOException | ConfigException | IllegalArgumentException | StoreAddressException e) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} exists and cannot be read: {}. Nothing was changed. Next: correct it, or replace it with --force",
-                            file,
-                            e.getMessage()));
+            throw Exit.REFUSED.failure(
+                    "{} exists and cannot be read: {}. Nothing was changed. Next: correct it, or replace it with --force",
+                    file,
+                    e.getMessage());
         }
     }
 

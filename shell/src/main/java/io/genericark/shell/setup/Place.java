@@ -1,7 +1,6 @@
 package io.genericark.shell.setup;
 
 import io.genericark.config.Hocon;
-import io.genericark.core.Message;
 import io.genericark.process.Platform;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -36,14 +35,12 @@ public record Place(Path directory, Kind kind) {
         var place = new Place(directory.toAbsolutePath().normalize(), Kind.DIRECTORY);
         var socket = place.socket() + OF_READERS;
         if (!Platform.isWindows() && socket.getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "the path of {} is too long: the node's socket would be {}, and {} characters is the most"
-                                    + " that Linux allows. Next: choose a directory with a shorter path",
-                            place.directory(),
-                            socket,
-                            LONGEST_SOCKET));
+            throw Exit.USAGE.failure(
+                    "the path of {} is too long: the node's socket would be {}, and {} characters is the most"
+                            + " that Linux allows. Next: choose a directory with a shorter path",
+                    place.directory(),
+                    socket,
+                    LONGEST_SOCKET);
         }
         return place;
     }
@@ -73,16 +70,14 @@ public record Place(Path directory, Kind kind) {
             existing = existing.getParent();
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw new CommandFailure(
-                    Exit.NOT_PERMITTED,
-                    Message.of(
-                            "you may not write to {}. Next: {}",
-                            existing,
-                            kind == Kind.MACHINE
-                                    ? (Platform.isWindows()
-                                            ? "run ark init as an administrator"
-                                            : "sudo ark init; or, for a node of your own: ark init --directory DIR")
-                                    : "choose another directory"));
+            throw Exit.NOT_PERMITTED.failure(
+                    "you may not write to {}. Next: {}",
+                    existing,
+                    kind == Kind.MACHINE
+                            ? (Platform.isWindows()
+                                    ? "run ark init as an administrator"
+                                    : "sudo ark init; or, for a node of your own: ark init --directory DIR")
+                            : "choose another directory");
         }
     }
 

@@ -17,6 +17,6 @@ public interface Questions {
 
     /** The user has typed Ctrl-C or Ctrl-D. */
     static CommandFailure stopped() {
-        return new CommandFailure(Exit.INTERRUPTED, "stopped; nothing was written");
+        return Exit.INTERRUPTED.failure("stopped; nothing was written");
     }
 }

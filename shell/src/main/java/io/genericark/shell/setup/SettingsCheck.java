@@ -4,9 +4,7 @@ import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigProblem;
 import io.genericark.config.ConfigRefusedException;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.Message;
 import io.genericark.keys.KeyFileText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.util.List;
@@ -31,12 +29,10 @@ public final class SettingsCheck {
         } catch (ConfigRefusedException e) {
             return e.problems().stream().map(ConfigProblem::diagnostic).toList();
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "the configuration could not be checked: {}. Next: check that there is space in {}",
-                            e,
-                            System.getProperty("java.io.tmpdir")));
+            throw Exit.FAILED.failure(
+                    "the configuration could not be checked: {}. Next: check that there is space in {}",
+                    e,
+                    System.getProperty("java.io.tmpdir"));
         }
     }
 }

@@ -3,7 +3,6 @@ package io.genericark.shell.setup;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import org.jline.reader.EndOfFileException;
@@ -34,8 +33,7 @@ public final class TerminalQuestions implements Questions, AutoCloseable {
             return new TerminalQuestions(
                     TerminalBuilder.builder().system(true).dumb(false).build());
         } catch (IllegalStateException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
+            throw Exit.FAILED.failure(
                     "the questions need the terminal for themselves. Next: leave this shell with 'exit', then type: ark"
                             + " init");
         }

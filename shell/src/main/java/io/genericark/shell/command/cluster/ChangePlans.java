@@ -80,7 +80,7 @@ final class ChangePlans {
     }
 
     String text(ChangePlan plan) {
-        return ChangesText.of(plan, file, ark.console().page());
+        return ChangesText.of(plan, file, ark.page());
     }
 
     /** Prints the plan as the command's result. */
@@ -93,7 +93,7 @@ final class ChangePlans {
     }
 
     private String unchanged() {
-        return ark.say(Message.of("nothing to do: the cluster is as {} defines it", file)) + "\n";
+        return ark.say("nothing to do: the cluster is as {} defines it", file) + "\n";
     }
 
     private static List<String> subjects(ChangePlan plan) {
@@ -133,15 +133,15 @@ final class ChangePlans {
         var exit = wait.waits() ? await(started, wait) : Exit.OK;
         if (!plan.outdated().isEmpty()) {
             var first = plan.outdated().first();
-            ark.tell(Message.of(
+            ark.tell(
                     "note: {} will run with earlier parameters until the next restore. Next: ark resource set {} --now",
                     Names.of(plan.outdated()),
-                    first));
+                    first);
         }
         ark.print(
                 () -> plan.changes().isEmpty()
                         ? unchanged()
-                        : ark.say(Message.of("the cluster is now as {} defines it", file)) + "\n",
+                        : ark.say("the cluster is now as {} defines it", file) + "\n",
                 () -> Json.document("ark.cluster-apply/1", snapshot, "plan", document(plan)),
                 () -> subjects(plan));
         return exit.code();
@@ -206,7 +206,7 @@ final class ChangePlans {
                     return Progress.toService(snapshot, tag, null);
                 });
             } catch (CommandFailure e) {
-                ark.tell(Message.of("ark: {}", e.getMessage()));
+                ark.tell("ark: {}", e.getMessage());
                 exit = e.exit();
             }
         }

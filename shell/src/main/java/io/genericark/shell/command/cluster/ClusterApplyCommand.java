@@ -1,15 +1,13 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.core.Message;
 import io.genericark.core.resource.Resource;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.definition.ChangePlan;
 import io.genericark.shell.definition.ChangePlan.NewParameters;
 import io.genericark.shell.definition.Definition;
 import io.genericark.shell.definition.Surplus;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.text.WrittenCommand;
@@ -29,8 +27,7 @@ import picocli.CommandLine.Parameters;
                     + " and asks before anything is stopped, moved or deleted.",
             "What the cluster has and the file lacks stays, and is named. After an interruption, repeat the command."
         })
-final class ClusterApplyCommand implements Callable<Integer> {
-    private final Ark ark;
+final class ClusterApplyCommand extends Subcommand implements Callable<Integer> {
     private final DefinitionFile.Grammar grammar;
 
     @Parameters(paramLabel = "FILE", description = "the definition")
@@ -53,30 +50,29 @@ final class ClusterApplyCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    ClusterApplyCommand(Ark ark, DefinitionFile.Grammar grammar) {
-        this.ark = ark;
+    ClusterApplyCommand(DefinitionFile.Grammar grammar) {
         this.grammar = grammar;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
-        var wanted = DefinitionFile.read(file, snapshot, new InMemoryKits(ark.node(), kits(snapshot)), grammar);
+        var wanted = DefinitionFile.read(file, snapshot, new InMemoryKits(ark().node(), kits(snapshot)), grammar);
         var changes = find(snapshot, wanted);
-        var plans = new ChangePlans(ark, file.toString(), again());
+        var plans = new ChangePlans(ark(), file.toString(), again());
         if (plan) {
             plans.warn(snapshot, changes);
             return plans.print(snapshot, changes);
         }
         var text = plans.text(changes).stripTrailing();
         if (!text.isEmpty()) {
-            ark.tell(text);
+            tell(text);
         }
         plans.warn(snapshot, changes);
         if (changes.interrupts() && !yes) {
-            if (!ark.console().confirms("Continue?")) {
-                ark.tell("nothing was done");
+            if (!ark().console().confirms("Continue?")) {
+                tell("nothing was done");
                 return Exit.FAILED.code();
             }
             requireUnchanged(changes, wanted);
@@ -94,11 +90,9 @@ final class ClusterApplyCommand implements Callable<Integer> {
 
     /** Another operator may have changed something while the question was open, and the plan would undo it unseen. */
     private void requireUnchanged(ChangePlan shown, Definition wanted) {
-        if (!find(ark.node().snapshot(), wanted).changes().equals(shown.changes())) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "the cluster has changed since this plan was made. Nothing was done. Next: {}", again()));
+        if (!find(snapshot(), wanted).changes().equals(shown.changes())) {
+            throw Exit.REFUSED.failure(
+                    "the cluster has changed since this plan was made. Nothing was done. Next: {}", again());
         }
     }
 

@@ -12,15 +12,13 @@ import io.genericark.process.FileAccess;
 import io.genericark.shell.backup.Backup;
 import io.genericark.shell.backup.Backup.SavedKit;
 import io.genericark.shell.backup.BackupText;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.definition.Definition;
-import io.genericark.shell.session.CommandFailure;
-import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,10 +40,8 @@ import picocli.CommandLine.Parameters;
                     + " and versions. Only you can read the file.",
             "Not in it: the cluster key, secrets, jars, and the configuration of nodes."
         })
-final class ClusterBackupCommand implements Callable<Integer> {
+final class ClusterBackupCommand extends Subcommand implements Callable<Integer> {
     private record Written(String file, int resources, List<String> kits, List<String> missing) {}
-
-    private final Ark ark;
 
     @Mixin
     private StaleOption stale = new StaleOption();
@@ -53,28 +49,24 @@ final class ClusterBackupCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "must not exist yet")
     private Path file = Path.of("");
 
-    ClusterBackupCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         if (Files.exists(file)) {
-            throw taken();
+            throw UserFile.taken(file);
         }
-        var snapshot = ark.node().snapshot();
-        var exit = stale.check(ark, snapshot);
+        var snapshot = snapshot();
+        var exit = stale.check(ark(), snapshot);
         var definition = Definition.of(snapshot.state());
-        var scripts = ark.node().kitFiles();
+        var scripts = ark().node().kitFiles();
         var backup = backup(snapshot, definition, scripts);
         write(BackupText.of(backup));
         var written = written(snapshot, backup, scripts);
-        ark.print(
-                () -> ark.console().language().text(summary(written)) + "\n",
+        print(
+                () -> ark().console().language().text(summary(written)) + "\n",
                 () -> Json.document("ark.cluster-backup/1", snapshot, "written", written),
                 () -> List.of(file.toString()));
-        written.missing().forEach(each -> ark.tell(Message.of("note: not in the backup: {}", each)));
-        DefinitionSecrets.of(definition).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
+        written.missing().forEach(each -> tell("note: not in the backup: {}", each));
+        DefinitionSecrets.of(definition).sentences().forEach(each -> tell("note: {}", each));
         return exit.code();
     }
 
@@ -161,16 +153,15 @@ final class ClusterBackupCommand implements Callable<Integer> {
     private void write(String text) {
         try {
             FileAccess.CURRENT.createFile(file, "rw-------");
-        } catch (FileAlreadyExistsException e) {
-            throw taken();
+
         } catch (IOException e) {
-            throw unwritten(e);
+            throw UserFile.unwritten(file, e);
         }
         try {
             Files.writeString(file, text, StandardCharsets.US_ASCII, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         } catch (IOException e) {
             deleteQuietly();
-            throw unwritten(e);
+            throw UserFile.unwritten(file, e);
         }
     }
 
@@ -179,21 +170,7 @@ final class ClusterBackupCommand implements Callable<Integer> {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            ark.tell(Message.of("{} is incomplete and could not be deleted: {}", file, e));
+            tell("{} is incomplete and could not be deleted: {}", file, e);
         }
-    }
-
-    private CommandFailure unwritten(IOException e) {
-        return new CommandFailure(
-                Exit.FAILED,
-                Message.of(
-                        "{} was not written: {}. Next: choose a file in an existing directory that you may write to",
-                        file,
-                        e));
-    }
-
-    private CommandFailure taken() {
-        return new CommandFailure(
-                Exit.USAGE, Message.of("{} already exists and is not overwritten. Next: choose another file", file));
     }
 }

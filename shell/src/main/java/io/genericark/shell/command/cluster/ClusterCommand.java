@@ -1,7 +1,7 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -23,12 +23,7 @@ import picocli.CommandLine.Option;
             ClusterUpgradeCommand.class,
             ClusterKeyCommand.class
         })
-public final class ClusterCommand {
-    private final Ark ark;
-
-    ClusterCommand(Ark ark) {
-        this.ark = ark;
-    }
+public final class ClusterCommand extends Subcommand {
 
     @Command(
             name = "form",
@@ -45,12 +40,12 @@ public final class ClusterCommand {
         var question =
                 "A new cluster starts empty: you must create all resources again. Nodes that still have the state of"
                         + " the old cluster do not join it. Form a new cluster?";
-        if (!yes && !ark.console().confirms(question)) {
-            ark.tell("nothing was done");
+        if (!yes && !ark().console().confirms(question)) {
+            tell("nothing was done");
             return Exit.FAILED.code();
         }
-        var done = ark.node().formCluster();
-        ark.print(
+        var done = ark().node().formCluster();
+        print(
                 () -> done.text() + "\n",
                 () -> Json.document("ark.cluster-form/1", new Formed(done.text())),
                 () -> List.of("cluster"));

@@ -1,7 +1,7 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.definition.Definition;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,27 +16,21 @@ import picocli.CommandLine.Mixin;
             "Prints the definition of the cluster as commands: resources, policies, dependencies, modes, pushed kits.",
             "ark cluster apply FILE brings a cluster to it; ark -f FILE runs it on an empty cluster."
         })
-final class ClusterExportCommand implements Callable<Integer> {
+final class ClusterExportCommand extends Subcommand implements Callable<Integer> {
     static final String HEADING = "# The definition of a cluster. To bring a cluster to it: ark cluster apply FILE\n";
 
     /** @param secrets the names of secrets that parameters refer to */
     private record Exported(List<String> commands, Set<String> secrets) {}
 
-    private final Ark ark;
-
     @Mixin
     private StaleOption stale = new StaleOption();
 
-    ClusterExportCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var definition = Definition.of(snapshot.state());
-        var exit = stale.check(ark, snapshot);
-        ark.print(
+        var exit = stale.check(ark(), snapshot);
+        print(
                 () -> text(definition),
                 () -> Json.document(
                         "ark.cluster-export/1",

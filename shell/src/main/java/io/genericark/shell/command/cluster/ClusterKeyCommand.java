@@ -1,10 +1,8 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.core.Message;
 import io.genericark.keys.NewKeyFile;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -24,10 +22,8 @@ import picocli.CommandLine.Parameters;
             "Each node needs a copy; ark.cluster.key-file is its path.",
             "To replace the key of a running cluster: docs/operate/security.md"
         })
-final class ClusterKeyCommand implements Callable<Integer> {
+final class ClusterKeyCommand extends Subcommand implements Callable<Integer> {
     private record Made(String file) {}
-
-    private final Ark ark;
 
     @Parameters(paramLabel = "FILE", description = "path of the new file, such as /etc/ark/cluster.key")
     private Path file = Path.of("");
@@ -35,21 +31,17 @@ final class ClusterKeyCommand implements Callable<Integer> {
     @Option(names = "--overwrite", description = "replace an existing file; its key is lost")
     private boolean overwrite;
 
-    ClusterKeyCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         write();
-        ark.print(
+        print(
                 () -> file + "\n",
                 () -> Json.document("ark.cluster-key/1", new Made(file.toString())),
                 () -> List.of(file.toString()));
-        ark.tell(Message.of(
+        tell(
                 "Next: copy it to every other node of the cluster, for example: scp -p {} NODE:{}",
                 file,
-                file.toAbsolutePath()));
+                file.toAbsolutePath());
         return Exit.OK.code();
     }
 
@@ -61,19 +53,15 @@ final class ClusterKeyCommand implements Callable<Integer> {
                 NewKeyFile.create(file);
             }
         } catch (FileAlreadyExistsException e) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} already exists and a cluster may use its key; nothing was written. Next: choose another"
-                                    + " name, or add --overwrite",
-                            file));
+            throw Exit.REFUSED.failure(
+                    "{} already exists and a cluster may use its key; nothing was written. Next: choose another"
+                            + " name, or add --overwrite",
+                    file);
         } catch (NoSuchFileException e) {
             var directory = file.toAbsolutePath().getParent();
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of("the directory {} does not exist. Next: mkdir -p {}", directory, directory));
+            throw Exit.FAILED.failure("the directory {} does not exist. Next: mkdir -p {}", directory, directory);
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot write the key: {}", e));
+            throw Exit.FAILED.failure("cannot write the key: {}", e);
         }
     }
 }

@@ -3,9 +3,8 @@ package io.genericark.shell.command.cluster;
 import io.genericark.admin.AdminReply;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.RecoveryText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -21,11 +20,9 @@ import picocli.CommandLine.Option;
         name = "recover",
         description =
                 "Continues the cluster from the disk of this node alone, when a majority is lost for good. Shows what the disk holds, and asks.")
-final class ClusterRecoverCommand implements Callable<Integer> {
+final class ClusterRecoverCommand extends Subcommand implements Callable<Integer> {
     private static final long RESTART_MILLIS = 120_000;
     private static final long CHECK_EVERY_MILLIS = 200;
-
-    private final Ark ark;
 
     @Option(names = "--plan", description = "only show what the disk holds, and what would happen")
     private boolean planOnly;
@@ -33,27 +30,21 @@ final class ClusterRecoverCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "do not ask")
     private boolean yes;
 
-    ClusterRecoverCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var plan = ark.node().planRecovery();
+        var plan = ark().node().planRecovery();
         var view = RecoveryView.of(plan);
-        var shown = RecoveryText.of(view, ark.console().page());
+        var shown = RecoveryText.of(view, page());
         if (planOnly) {
             print(view, shown);
             return Exit.HAS_CHANGES.code();
         }
-        ark.tell(shown.stripTrailing());
+        tell(shown.stripTrailing());
         var others = String.join(", ", view.dropped());
         var refused = yes
                 ? Optional.<Exit>empty()
-                : new Plans(ark)
-                        .ask(ark.say(Message.of(
-                                "If another node still runs, services run twice. Are these machines off: {}?",
-                                others)));
+                : plans().ask(say(
+                        "If another node still runs, services run twice. Are these machines off: {}?", others));
         if (refused.isPresent()) {
             return refused.get().code();
         }
@@ -64,12 +55,12 @@ final class ClusterRecoverCommand implements Callable<Integer> {
                 view.store().isEmpty()
                         ? ""
                         : Message.of("; then remove the old object of the store, and run ark store add"));
-        print(view, ark.say(done) + "\n");
+        print(view, say(done) + "\n");
         return Exit.OK.code();
     }
 
     private void print(RecoveryView view, String text) {
-        ark.print(
+        print(
                 () -> text,
                 () -> Json.document("ark.cluster-recover/1", view),
                 () -> view.resources().stream().map(row -> row.tag().value()).toList());
@@ -77,19 +68,17 @@ final class ClusterRecoverCommand implements Callable<Integer> {
 
     /** The node starts again at once, so its answer may be lost, and it does not answer for a moment. The new epoch shows the result. */
     private void recover(AdminReply.RecoveryPlan plan) throws InterruptedException {
-        var time = ark.console().time();
+        var time = ark().console().time();
         var end = time.nowMillis() + RESTART_MILLIS;
         var _ = unlessRestarting(() -> {
-            ark.node().recoverCluster(plan.lastIndex());
+            ark().node().recoverCluster(plan.lastIndex());
             return true;
         });
-        while (!unlessRestarting(() -> isRecovered(ark.node().bareSnapshot(), plan))) {
+        while (!unlessRestarting(() -> isRecovered(ark().node().bareSnapshot(), plan))) {
             if (time.nowMillis() >= end) {
-                throw new CommandFailure(
-                        Exit.WAITED_TOO_LONG,
-                        Message.of(
-                                "the node has no quorum after {}. Next: ark status, ark logs",
-                                DurationText.text(RESTART_MILLIS)));
+                throw Exit.WAITED_TOO_LONG.failure(
+                        "the node has no quorum after {}. Next: ark status, ark logs",
+                        DurationText.text(RESTART_MILLIS));
             }
             time.pause(CHECK_EVERY_MILLIS);
         }

@@ -15,10 +15,10 @@ import io.genericark.shell.backup.Backup;
 import io.genericark.shell.backup.Backup.SavedKit;
 import io.genericark.shell.backup.BackupText;
 import io.genericark.shell.backup.UnreadableBackupException;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitLoading;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.definition.ChangePlan;
@@ -56,11 +56,10 @@ import picocli.CommandLine.Parameters;
         description =
                 "Brings back a cluster from a backup: installs its script kits on the nodes, creates its resources, and"
                         + " starts those that were in service, except those with replicated data. Shows the plan and asks first.")
-final class ClusterRestoreCommand implements Callable<Integer> {
+final class ClusterRestoreCommand extends Subcommand implements Callable<Integer> {
     /** A kit to be installed, and the nodes that lack it or have another version. */
     private record Installation(SavedKit kit, List<NodeId> missing, List<NodeId> differing) {}
 
-    private final Ark ark;
     private final DefinitionFile.Grammar grammar;
 
     @Parameters(paramLabel = "FILE", description = "a file that ark cluster backup has written")
@@ -89,15 +88,14 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    ClusterRestoreCommand(Ark ark, DefinitionFile.Grammar grammar) {
-        this.ark = ark;
+    ClusterRestoreCommand(DefinitionFile.Grammar grammar) {
         this.grammar = grammar;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var backup = read();
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
         requireEmpty(snapshot);
         var wanted = withChosenFencing(definition(backup, snapshot), snapshot);
@@ -105,7 +103,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         var arriving = kits.stream().map(each -> each.kit().name()).collect(Collectors.toSet());
         var unstarted = unstarted(snapshot, wanted, arriving);
         var changes = find(snapshot, wanted.leavingOpen(members(unstarted)));
-        var plans = new ChangePlans(ark, file.toString(), again());
+        var plans = new ChangePlans(ark(), file.toString(), again());
         if (plan) {
             tell(backup, kits, wanted);
             plans.warn(snapshot, changes);
@@ -114,14 +112,14 @@ final class ClusterRestoreCommand implements Callable<Integer> {
             return kits.isEmpty() ? code : Exit.HAS_CHANGES.code();
         }
         tell(backup, kits, wanted);
-        ark.tell(plans.text(changes).stripTrailing());
+        tell(plans.text(changes).stripTrailing());
         plans.warn(snapshot, changes);
-        if (!yes && !ark.console().confirms("Restore this cluster?")) {
-            ark.tell("nothing was done");
+        if (!yes && !ark().console().confirms("Restore this cluster?")) {
+            tell("nothing was done");
             return Exit.FAILED.code();
         }
         install(kits, wanted);
-        var now = ark.node().snapshot();
+        var now = snapshot();
         var left = unstarted(now, wanted, Set.of());
         var rest = find(now, wanted.leavingOpen(members(left)));
         plans.warn(now, rest);
@@ -139,11 +137,11 @@ final class ClusterRestoreCommand implements Callable<Integer> {
                 || (present != null && present.settings().equals(settings))) {
             return saved;
         }
-        ark.tell(Message.of(
+        tell(
                 "note: fencing with {} is not restored, because its settings name the machines of the backup. Next:"
                         + " ark cluster set fencing {}; or, on the same machines, add --fencing",
                 settings.kit(),
-                settings.kit()));
+                settings.kit());
         return saved.withoutFencing();
     }
 
@@ -171,7 +169,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     /** A kit that this node lacks may have a data check, too. */
     private boolean mayReplicate(String name, Set<String> arriving) {
         try {
-            return ark.node().kitsToUse(name).kits().stream()
+            return ark().node().kitsToUse(name).kits().stream()
                     .filter(kit -> kit.name().equals(name))
                     .findFirst()
                     .map(kit -> kit.abilities().contains("DATA_CHECK"))
@@ -193,11 +191,11 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         Predicate<Tag> ran = tag -> wanted.goals().get(tag) == DesiredState.IN_SERVICE;
         members(hierarchies).stream()
                 .filter(tag -> ran.test(tag) && graph.parents(tag).stream().noneMatch(ran))
-                .forEach(root -> ark.tell(Message.of(
+                .forEach(root -> tell(
                         "note: {} is not started, because it may have replicated data, and the backup does not know which"
                                 + " copy is current. Next, with the node that ran it last: ark restore {} --on NODE",
                         root,
-                        root)));
+                        root));
     }
 
     private static ChangePlan find(ClusterSnapshot snapshot, Definition wanted) {
@@ -208,23 +206,20 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         try {
             return BackupText.parse(UserFile.read(file), file.toString());
         } catch (UnknownEncodingException e) {
-            throw new CommandFailure(
-                    Exit.FAILED, Message.of("{} is not a backup of a cluster, or it is damaged: {}", file, e.what()));
+            throw Exit.FAILED.failure("{} is not a backup of a cluster, or it is damaged: {}", file, e.what());
         } catch (UnreadableBackupException e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+            throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         }
     }
 
     private void requireEmpty(ClusterSnapshot snapshot) {
         var resources = snapshot.state().resources().keySet();
         if (!resources.isEmpty() && !merge) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "this cluster already has resources: {}. Nothing was done. Next, to add those of the backup,"
-                                    + " which overrides resources of the same name: {} --merge",
-                            Names.of(resources),
-                            again()));
+            throw Exit.REFUSED.failure(
+                    "this cluster already has resources: {}. Nothing was done. Next, to add those of the backup,"
+                            + " which overrides resources of the same name: {} --merge",
+                    Names.of(resources),
+                    again());
         }
     }
 
@@ -239,7 +234,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         var used = new HashSet<String>();
         backup.kits().forEach(kit -> used.add(kit.name()));
         backup.definition().forEach(line -> kit(line).ifPresent(used::add));
-        var kits = new InMemoryKits(ark.node(), used);
+        var kits = new InMemoryKits(ark().node(), used);
         var text = String.join("\n", backup.definition());
         var old = DefinitionFile.of(
                 text, "the definition in " + file, new InMemoryCluster(snapshot, members, kits), kits, grammar);
@@ -264,15 +259,13 @@ final class ClusterRestoreCommand implements Callable<Integer> {
         }
         var node = new NodeId(name);
         if (!snapshot.state().nodes().containsKey(node)) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND,
-                    Message.of(
-                            "this cluster has no node {}; it has {}. Nothing was done. Next: name the node that takes"
-                                    + " its place, or none: {} --node {}=NODE",
-                            node,
-                            Names.of(snapshot.state().nodes().keySet()),
-                            again(),
-                            old));
+            throw Exit.NOT_FOUND.failure(
+                    "this cluster has no node {}; it has {}. Nothing was done. Next: name the node that takes"
+                            + " its place, or none: {} --node {}=NODE",
+                    node,
+                    Names.of(snapshot.state().nodes().keySet()),
+                    again(),
+                    old);
         }
         return Optional.of(node);
     }
@@ -305,30 +298,29 @@ final class ClusterRestoreCommand implements Callable<Integer> {
     }
 
     private void tell(Backup backup, List<Installation> kits, Definition wanted) {
-        ark.tell(
-                Message.of("backup of cluster {}, made {} by ark {}", backup.cluster(), backup.madeAt(), backup.ark()));
+        tell("backup of cluster {}, made {} by ark {}", backup.cluster(), backup.madeAt(), backup.ark());
         for (var each : kits) {
-            ark.tell(Message.of(
+            tell(
                     "install  kit {}{}{}",
                     (each.kit().name() + " " + each.kit().version()).strip(),
                     each.missing().isEmpty() ? "" : Message.of(" on {}", Names.of(each.missing())),
                     each.differing().isEmpty()
                             ? ""
-                            : Message.of("; it replaces another version on {}", Names.of(each.differing()))));
+                            : Message.of("; it replaces another version on {}", Names.of(each.differing())));
         }
         backup.others().forEach((kit, version) -> {
             if (kit.indexOf(':') < 0) {
-                ark.tell(Message.of(
+                tell(
                         "note: kit {} is not in the backup. If a node lacks it: ark plugin install FILE --all-nodes",
-                        (kit + " " + version).strip()));
+                        (kit + " " + version).strip());
             }
         });
-        DefinitionSecrets.of(wanted).sentences().forEach(each -> ark.tell(Message.of("note: {}", each)));
+        DefinitionSecrets.of(wanted).sentences().forEach(each -> tell("note: {}", each));
     }
 
     /** Every node keeps its copy of a kit that was not distributed in the old cluster. */
     private void install(List<Installation> kits, Definition wanted) throws InterruptedException {
-        var submitter = new CommandSubmitter(ark);
+        var submitter = submitter();
         for (var each : kits) {
             var kit = each.kit();
             var push = wanted.pushed().get(kit.name());
@@ -343,7 +335,7 @@ final class ClusterRestoreCommand implements Callable<Integer> {
                 submitter.quietly(new UnpushKit(kit.name()));
             }
         }
-        var loading = new KitLoading(ark, wait);
+        var loading = new KitLoading(ark(), wait);
         for (var each : kits) {
             if (!each.missing().isEmpty()) {
                 loading.await(each.kit().name(), each.missing());

@@ -4,18 +4,17 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command.SetFencing;
 import io.genericark.core.command.Command.SetTiming;
 import io.genericark.core.state.FencingMode;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
-import io.genericark.shell.command.completion.TimingNames;
 import io.genericark.shell.command.syntax.FencingSyntax;
 import io.genericark.shell.command.syntax.TimingSyntax;
 import io.genericark.shell.view.FencingView;
 import io.genericark.shell.view.ReconfigurationView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,7 +50,7 @@ final class ClusterSetCommand extends Subcommand {
         var given = new ArrayList<String>();
         words.forEach(word -> given.addAll(List.of(word.split(",", -1))));
         var wanted = new AtomicReference<Timing>();
-        return new CommandSubmitter(ark())
+        return submitter()
                 .service(
                         seen -> new SetTiming(wanted.updateAndGet(
                                 _ -> TimingSyntax.parse(given, seen.state().timing()))),
@@ -101,7 +100,7 @@ final class ClusterSetCommand extends Subcommand {
                     Duration attempt,
             @Mixin WaitOptions wait)
             throws InterruptedException {
-        var submitter = new CommandSubmitter(ark());
+        var submitter = submitter();
         if (kit.equals("off")) {
             return submitter.service(new SetFencing(null), wait, FencingView::checked);
         }
@@ -115,5 +114,14 @@ final class ClusterSetCommand extends Subcommand {
                         seen.state())),
                 wait,
                 FencingView::checked);
+    }
+
+    /** Profiles and settings of the timing, for completion. */
+    static final class TimingNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of("default", "fast", "wan", "heartbeat=", "lease=", "fence=", "drift=")
+                    .iterator();
+        }
     }
 }

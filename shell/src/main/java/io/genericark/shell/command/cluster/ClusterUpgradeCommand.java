@@ -2,7 +2,6 @@ package io.genericark.shell.command.cluster;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.FinishUpgrade;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
@@ -32,14 +31,14 @@ final class ClusterUpgradeCommand extends Subcommand implements Callable<Integer
 
     @Override
     public Integer call() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         skipped.forEach(node -> Lookup.node(snapshot, node));
         var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
         if (!yes && !ark().console().confirms(question)) {
-            ark().tell("nothing was done");
+            tell("nothing was done");
             return Exit.FAILED.code();
         }
         // the node knows the level, and whether all nodes read it
-        return new CommandSubmitter(ark()).now(new FinishUpgrade(0, new TreeSet<>(skipped)));
+        return submitter().now(new FinishUpgrade(0, new TreeSet<>(skipped)));
     }
 }

@@ -55,7 +55,7 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
     public Integer call() {
         var file = NodeConfigFile.of(ark(), given);
         if (Files.notExists(file)) {
-            throw new CommandFailure(Exit.NOT_FOUND, Message.of("there is no {}. Next: ark config check FILE", file));
+            throw Exit.NOT_FOUND.failure("there is no {}. Next: ark config check FILE", file);
         }
         var problems = new ArrayList<ConfigProblem>();
         var changed = new TreeSet<String>();
@@ -72,13 +72,11 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
         var errors = checked.problems().stream()
                 .filter(row -> row.severity() == Severity.ERROR)
                 .count();
-        ark().print(
-                        () -> problems.stream()
-                                        .map(problem -> problem.text() + "\n")
-                                        .collect(Collectors.joining())
-                                + summary(checked, errors),
-                        () -> Json.document("ark.config-check/1", checked),
-                        () -> changed);
+        print(
+                () -> problems.stream().map(problem -> problem.text() + "\n").collect(Collectors.joining())
+                        + summary(checked, errors),
+                () -> Json.document("ark.config-check/1", checked),
+                () -> changed);
         return (errors > 0 ? Exit.FAILED : problems.isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 
@@ -88,10 +86,8 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
                 AlertsFile.read(file);
             }
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "cannot read {}: {}. Next: run the command as the user of the node", file, e.getMessage()));
+            throw Exit.FAILED.failure(
+                    "cannot read {}: {}. Next: run the command as the user of the node", file, e.getMessage());
         }
     }
 
@@ -103,12 +99,12 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
             if (e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            ark().tell("note: not compared with a running node, because none answers");
+            tell("note: not compared with a running node, because none answers");
             return Set.of();
         }
         var differences = ConfigKeys.parse(config.text()).differences(running);
         if (!running.isKnown() || differences.contains("ark.node.name")) {
-            ark().tell("note: not compared with the running node, which has another name or an earlier version");
+            tell("note: not compared with the running node, which has another name or an earlier version");
             return Set.of();
         }
         return differences;
@@ -129,9 +125,9 @@ final class ConfigCheckCommand extends Subcommand implements Callable<Integer> {
                     "the running node has other values of {}. It reads the file when it starts: systemctl restart ark",
                     Names.of(checked.changed())));
         }
-        var page = ark().console().page();
+        var page = page();
         return lines.stream()
-                .map(line -> page.painted(Tone.PLAIN, ark().say(line), 0))
+                .map(line -> page.painted(Tone.PLAIN, say(line), 0))
                 .collect(Collectors.joining());
     }
 }

@@ -2,11 +2,9 @@ package io.genericark.shell.command.cluster;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
-import io.genericark.core.Message;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.TimingAdviceText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.EachNode;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.TimingAdviceView;
@@ -29,17 +27,16 @@ public final class ConfigCommand extends Subcommand {
     @Command(name = "show", description = "Shows the effective configuration, or the timing budget.")
     int show(@Option(names = "--timing", description = "show the timing budget instead") boolean timing) {
         var configured = ark().node().configuration();
-        ark().print(
-                        () -> (timing ? configured.timing() : configured.configuration()).stripTrailing() + "\n",
-                        () -> Json.document(
-                                "ark.config/1",
-                                new Shown(
-                                        configured.timing(),
-                                        configured.configuration(),
-                                        configured.file(),
-                                        ConfigKeys.parse(configured.configuration())
-                                                .nested())),
-                        List::of);
+        print(
+                () -> (timing ? configured.timing() : configured.configuration()).stripTrailing() + "\n",
+                () -> Json.document(
+                        "ark.config/1",
+                        new Shown(
+                                configured.timing(),
+                                configured.configuration(),
+                                configured.file(),
+                                ConfigKeys.parse(configured.configuration()).nested())),
+                List::of);
         return Exit.OK.code();
     }
 
@@ -63,16 +60,15 @@ public final class ConfigCommand extends Subcommand {
             return advise(since == null ? DelayHistory.KEPT : since);
         }
         if (since != null) {
-            throw new CommandFailure(
-                    Exit.USAGE, "--since needs --advise. Next: ark config timing --advise --since TIME");
+            throw Exit.USAGE.failure("--since needs --advise. Next: ark config timing --advise --since TIME");
         }
         return show(true);
     }
 
     private int advise(Duration since) throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         if (!snapshot.state().isFormed()) {
-            throw new CommandFailure(Exit.FAILED, "nothing is measured before there is a cluster. Next: ark status");
+            throw Exit.FAILED.failure("nothing is measured before there is a cluster. Next: ark status");
         }
         var from = Math.max(0, snapshot.nowMillis() - since.toMillis());
         var found = EachNode.ask(
@@ -81,15 +77,11 @@ public final class ConfigCommand extends Subcommand {
                         .ofNode(new AdminRequest.Measurements(each, from), AdminReply.Measured.class)
                         .delays());
         var advice = TimingAdviceView.of(snapshot.state(), found.answers());
-        ark().print(
-                        () -> new TimingAdviceText(
-                                        ark().console().page(),
-                                        ark().console().time().zone())
-                                .text(advice),
-                        () -> Json.document("ark.timing-advice/1", snapshot, "advice", advice),
-                        List::of);
-        found.missing()
-                .forEach((node, why) -> ark().tell(Message.of("note: no measurements of {}: {}", node, why.message())));
+        print(
+                () -> new TimingAdviceText(page(), zone()).text(advice),
+                () -> Json.document("ark.timing-advice/1", snapshot, "advice", advice),
+                List::of);
+        found.missing().forEach((node, why) -> tell("note: no measurements of {}: {}", node, why.message()));
         return (found.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 }

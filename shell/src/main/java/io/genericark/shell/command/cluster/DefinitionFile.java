@@ -91,32 +91,24 @@ public final class DefinitionFile {
         try {
             var text = UserFile.read(file);
             if (BackupText.isBackup(text)) {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of(
-                                "{} is a backup, not a file of commands. Nothing was done. Next: ark cluster restore {}",
-                                file,
-                                file));
+                throw Exit.USAGE.failure(
+                        "{} is a backup, not a file of commands. Nothing was done. Next: ark cluster restore {}",
+                        file,
+                        file);
             }
             if (ScriptLines.of(text).isEmpty() && !text.startsWith(ClusterExportCommand.HEADING.strip())) {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of(
-                                "{} has no commands, as after an export that failed. Nothing was done. Next: ark cluster export > {}",
-                                file,
-                                file));
+                throw Exit.USAGE.failure(
+                        "{} has no commands, as after an export that failed. Nothing was done. Next: ark cluster export > {}",
+                        file,
+                        file);
             }
             return of(text, file.toString(), snapshot, kits, grammar);
         } catch (UnknownEncodingException e) {
-            throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
+            throw Exit.USAGE.failure(String.valueOf(e.getMessage()));
         }
     }
 
-    /**
-     * The definition in a text.
-     *
-     * @param name what messages call it
-     */
+    /** The definition in a text, which messages call {@code name}. */
     static Definition of(String text, String name, ClusterSnapshot snapshot, InMemoryKits kits, Grammar grammar) {
         return of(text, name, new InMemoryCluster(snapshot, kits), kits, grammar);
     }

@@ -10,7 +10,6 @@ import io.genericark.shell.migration.Translation;
 import io.genericark.shell.migration.TranslationText;
 import io.genericark.shell.migration.UnreadableConfigurationException;
 import io.genericark.shell.pacemaker.CibTranslation;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.text.UnknownEncodingException;
 import java.nio.file.Path;
@@ -40,22 +39,22 @@ public final class ImportCommand extends Subcommand implements Callable<Integer>
     @Override
     public Integer call() {
         var translation = read();
-        ark().print(
-                        () -> TranslationText.of(translation, ark().console().language()),
-                        () -> Json.document("ark.import/1", translation),
-                        translation::commands);
+        print(
+                () -> TranslationText.of(translation, ark().console().language()),
+                () -> Json.document("ark.import/1", translation),
+                translation::commands);
         var count = translation.remarks().size();
         if (count > 0) {
-            ark().tell(Message.of(
+            tell(
                     "note: {} in {} could not be translated exactly; the comments name them",
                     Message.of(count == 1 ? "{} thing" : "{} things", count),
-                    file));
+                    file);
         }
         if (!translation.held().isEmpty()) {
             var tags = translation.held().stream().flatMap(held -> held.tags().stream());
-            ark().tell(Message.of(
+            tell(
                     "warning: the commands do not start {}. Next: follow the steps in the comments at the top",
-                    String.join(", ", tags.toList())));
+                    String.join(", ", tags.toList()));
         }
         return Exit.OK.code();
     }
@@ -69,18 +68,15 @@ public final class ImportCommand extends Subcommand implements Callable<Integer>
             if (!text.isBlank() && !text.stripLeading().startsWith("<")) {
                 throw OtherFormats.refusal(text);
             }
-            return CibTranslation.of(
-                    text, Instant.ofEpochMilli(ark().console().time().nowMillis()));
+            return CibTranslation.of(text, Instant.ofEpochMilli(nowMillis()));
         } catch (UnknownEncodingException e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+            throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         } catch (UnreadableConfigurationException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "{} cannot be imported: {}. Next, on the old cluster: cibadmin --query > old.txt, or for"
-                                    + " LifeKeeper: lcdstatus > old.txt",
-                            file,
-                            e.getMessage()));
+            throw Exit.FAILED.failure(
+                    "{} cannot be imported: {}. Next, on the old cluster: cibadmin --query > old.txt, or for"
+                            + " LifeKeeper: lcdstatus > old.txt",
+                    file,
+                    e.getMessage());
         }
     }
 }

@@ -10,7 +10,6 @@ import io.genericark.shell.command.cluster.InitReport.Outcome;
 import io.genericark.shell.command.cluster.InitReport.Service;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.setup.ClusterSettings;
 import io.genericark.shell.setup.ExistingKey;
@@ -115,9 +114,9 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
         try {
             return step.run();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.USAGE, Message.of("{}. Nothing was written", e.getMessage()));
+            throw Exit.USAGE.failure("{}. Nothing was written", e.getMessage());
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("{}. Nothing was written", e.getMessage()));
+            throw Exit.FAILED.failure("{}. Nothing was written", e.getMessage());
         }
     }
 
@@ -142,14 +141,10 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             if (!given.hasNodes()) {
                 missing.add("--node");
             }
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "{}, and there is no terminal to ask on. Next, for example: {}",
-                            Message.of(
-                                    missing.size() == 1 ? "{} is missing" : "{} are missing",
-                                    String.join(" and ", missing)),
-                            EXAMPLE));
+            throw Exit.USAGE.failure(
+                    "{}, and there is no terminal to ask on. Next, for example: {}",
+                    Message.of(missing.size() == 1 ? "{} is missing" : "{} are missing", String.join(" and ", missing)),
+                    EXAMPLE);
         }
         try (var questions = TerminalQuestions.open()) {
             questions.say("Enter accepts the value in brackets. Ctrl-C stops, and nothing is written.");
@@ -181,11 +176,9 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
                 .filter(key -> !key.keys().equals(plan.key().keys()))
                 .ifPresent(other -> differences.add(keyFile + " holds another key"));
         if (!differences.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "this machine is set up differently: {}. Nothing was written. Next: to replace that, add --force",
-                            String.join("; ", differences)));
+            throw Exit.REFUSED.failure(
+                    "this machine is set up differently: {}. Nothing was written. Next: to replace that, add --force",
+                    String.join("; ", differences));
         }
     }
 
@@ -196,19 +189,18 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             if (problem.severity() == Severity.ERROR) {
                 errors.add(problem.sentence());
             } else {
-                ark().tell(Message.of("warning: {}", problem.sentence()));
+                tell("warning: {}", problem.sentence());
             }
         }
         if (!errors.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.FAILED, Message.of("{}\nark: nothing was written", String.join("\nark: ", errors)));
+            throw Exit.FAILED.failure("{}\nark: nothing was written", String.join("\nark: ", errors));
         }
         if (plan.origin() != Origin.GIVEN) {
             OtherNodes.silent(plan.others())
-                    .forEach(node -> ark().tell(Message.of(
+                    .forEach(node -> tell(
                             "note: {} does not answer at {}: it is off, or a firewall is in the way",
                             node.name(),
-                            node.address())));
+                            node.address()));
         }
     }
 
@@ -231,16 +223,13 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             return Service.NOT_STARTED;
         }
         var problem = service.start();
-        problem.ifPresent(why -> ark().tell(Message.of("ark: the service did not start: {}", why)));
+        problem.ifPresent(why -> tell("ark: the service did not start: {}", why));
         return problem.isEmpty() ? Service.STARTED : Service.FAILED;
     }
 
     private Integer report(NodePlan plan, Outcome outcome, Service service) {
         var report = InitReport.of(plan, outcome, service, join);
-        ark().print(
-                        () -> report.text(ark().console().page()),
-                        () -> Json.document("ark.init/1", report),
-                        () -> List.of(report.config()));
+        print(() -> report.text(page()), () -> Json.document("ark.init/1", report), () -> List.of(report.config()));
         return report.exit().code();
     }
 }

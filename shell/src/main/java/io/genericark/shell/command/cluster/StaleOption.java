@@ -1,6 +1,5 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.core.Message;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -33,14 +32,12 @@ final class StaleOption {
         }
         var node = snapshot.report().node();
         if (!allowed) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "nothing was written: {} has no lease, so its definition may be incomplete. Next: use a"
-                                    + " node that has quorum, or add --stale",
-                            node));
+            throw Exit.REFUSED.failure(
+                    "nothing was written: {} has no lease, so its definition may be incomplete. Next: use a"
+                            + " node that has quorum, or add --stale",
+                    node);
         }
-        ark.tell(Message.of("{} has no lease, so this definition may be incomplete or empty", node));
+        ark.tell("{} has no lease, so this definition may be incomplete or empty", node);
         return Exit.DEGRADED;
     }
 }

@@ -1,14 +1,11 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.core.Message;
 import io.genericark.core.command.Command.ChooseStore;
 import io.genericark.core.command.Command.RemoveStore;
 import io.genericark.core.state.ClusterStore;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.StoreChangeView;
 import java.util.List;
@@ -33,11 +30,8 @@ public final class StoreCommand extends Subcommand {
             throws InterruptedException {
         var present = present();
         if (present != null) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "the store {} votes already. Next: to replace or move it: ark store renew",
-                            present.place()));
+            throw Exit.REFUSED.failure(
+                    "the store {} votes already. Next: to replace or move it: ark store renew", present.place());
         }
         return choose(address, wait);
     }
@@ -55,9 +49,8 @@ public final class StoreCommand extends Subcommand {
                     String address,
             @Mixin WaitOptions wait)
             throws InterruptedException {
-        if (present() == null
-                && ark().node().snapshot().state().reconfiguration().store() == null) {
-            throw new CommandFailure(Exit.REFUSED, "this cluster has no store. Next: ark store add");
+        if (present() == null && snapshot().state().reconfiguration().store() == null) {
+            throw Exit.REFUSED.failure("this cluster has no store. Next: ark store add");
         }
         return choose(address, wait);
     }
@@ -68,29 +61,29 @@ public final class StoreCommand extends Subcommand {
     int remove(@Option(names = "--yes", description = "do not ask") boolean yes) {
         var present = present();
         if (present == null) {
-            return new CommandSubmitter(ark()).unchanged("this cluster has no store");
+            return submitter().unchanged("this cluster has no store");
         }
         var command = new RemoveStore(present.id());
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         if (!yes) {
             Plans.requirePossible(snapshot, List.of(command));
         }
-        new Plans(ark()).warn(snapshot, List.of(command));
+        plans().warn(snapshot, List.of(command));
         var question =
                 "Without the store, all services stop when one of the two nodes fails. Remove " + present.place() + "?";
         if (!yes && !ark().console().confirms(question)) {
-            ark().tell("nothing was done");
+            tell("nothing was done");
             return Exit.FAILED.code();
         }
-        return new CommandSubmitter(ark()).now(command);
+        return submitter().now(command);
     }
 
     private @Nullable ClusterStore present() {
-        return ark().node().snapshot().state().store();
+        return snapshot().state().store();
     }
 
     private int choose(@Nullable String address, WaitOptions wait) throws InterruptedException {
-        return new CommandSubmitter(ark())
+        return submitter()
                 .service(new ChooseStore("", address == null ? "" : address), wait, StoreChangeView::progress);
     }
 }

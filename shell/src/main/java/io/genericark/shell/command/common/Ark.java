@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.process.Platform;
 import io.genericark.shell.dryrun.Impact;
 import io.genericark.shell.render.Csv;
+import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.render.Yaml;
 import io.genericark.shell.session.Console;
@@ -71,7 +72,7 @@ public final class Ark {
             usageHelp = true,
             scope = ScopeType.INHERIT,
             description = "show this help")
-    private boolean helpAsked;
+    boolean helpAsked;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -111,6 +112,10 @@ public final class Ark {
         return console;
     }
 
+    public Page page() {
+        return console.page();
+    }
+
     public Format format() {
         return format;
     }
@@ -123,10 +128,6 @@ public final class Ark {
     /** The last of them, which may have only begun. */
     public String begun() {
         return typed.isEmpty() ? "" : typed.getLast();
-    }
-
-    boolean isHelpAsked() {
-        return helpAsked;
     }
 
     /** True when the command that runs was given {@code --yes}. */
@@ -173,7 +174,7 @@ public final class Ark {
     public String banner(ClusterSnapshot snapshot) {
         return snapshot.hasQuorum()
                 ? ""
-                : console.page().painted(Tone.BAD, say(QuorumView.of(snapshot).warning()), 0);
+                : page().painted(Tone.BAD, say(QuorumView.of(snapshot).warning()), 0);
     }
 
     /** In the user's language. */
@@ -181,8 +182,12 @@ public final class Ark {
         return console.language().text(message);
     }
 
-    public void tell(String text) {
-        tell(Message.of(text));
+    public String say(String template, @Nullable Object... values) {
+        return say(Message.of(template, values));
+    }
+
+    public void tell(String template, @Nullable Object... values) {
+        tell(Message.of(template, values));
     }
 
     public void tell(Message message) {

@@ -65,8 +65,7 @@ public final class CommandSubmitter {
         if (permission == Permission.OPERATE
                 && !commands.stream()
                         .allMatch(each -> permission.covers(new AdminRequest.Submit(each, SUBMIT_MILLIS)))) {
-            throw new CommandFailure(
-                    Exit.NOT_PERMITTED, "only an administrator may create, edit, extend or delete resources");
+            throw Exit.NOT_PERMITTED.failure("only an administrator may create, edit, extend or delete resources");
         }
     }
 
@@ -253,8 +252,8 @@ public final class CommandSubmitter {
             case SubmitResult.Refused(long index, Rejection refusal) ->
                 switch (refusal.kind()) {
                     case STALE -> new Answer(index, List.of(), Optional.of(refusal.message()));
-                    case NOT_FOUND -> throw new CommandFailure(Exit.NOT_FOUND, refusal.message());
-                    case REFUSED -> throw new CommandFailure(Exit.REFUSED, refusal.message());
+                    case NOT_FOUND -> throw Exit.NOT_FOUND.failure(refusal.message());
+                    case REFUSED -> throw Exit.REFUSED.failure(refusal.message());
                 };
         };
     }
@@ -278,18 +277,16 @@ public final class CommandSubmitter {
                 }
                 case Progress.Failed(Message text) -> {
                     line.end();
-                    throw new CommandFailure(Exit.FAILED, text);
+                    throw Exit.FAILED.failure(text);
                 }
                 case Progress.Going(Message text) -> line.show(hedged(snapshot, text), waited);
             }
             if (waited >= options.timeout().toMillis()) {
                 line.end();
-                throw new CommandFailure(
-                        Exit.WAITED_TOO_LONG,
-                        Message.of(
-                                "not done after {}: {}. The cluster continues. Next: ark status, ark events -f",
-                                DurationText.text(waited),
-                                hedged(snapshot, progress.message())));
+                throw Exit.WAITED_TOO_LONG.failure(
+                        "not done after {}: {}. The cluster continues. Next: ark status, ark events -f",
+                        DurationText.text(waited),
+                        hedged(snapshot, progress.message()));
             }
             // the snapshot of a large cluster takes the node's time from the work that this waits for
             ark.console().time().pause(Math.clamp(4 * tookMillis, CHECK_EVERY_MILLIS, LONGEST_PAUSE_MILLIS));

@@ -18,8 +18,7 @@ public final class Dialogue {
 
     /** A paragraph, after an empty line. */
     public void explain(Message text) {
-        ark.tell("\n"
-                + ark.console().page().painted(Tone.PLAIN, ark.say(text), 0).stripTrailing());
+        ark.tell("\n" + ark.page().painted(Tone.PLAIN, ark.say(text), 0).stripTrailing());
     }
 
     /**
@@ -75,12 +74,11 @@ public final class Dialogue {
         return ark.console()
                 .person()
                 .ask(prompt)
-                .orElseThrow(() -> new CommandFailure(Exit.INTERRUPTED, "nothing was done"))
+                .orElseThrow(() -> Exit.INTERRUPTED.failure("nothing was done"))
                 .strip();
     }
 
     private void object(Message why) {
-        ark.tell(
-                "  " + ark.console().page().painted(Tone.PLAIN, ark.say(why), 2).stripTrailing());
+        ark.tell("  " + ark.page().painted(Tone.PLAIN, ark.say(why), 2).stripTrailing());
     }
 }

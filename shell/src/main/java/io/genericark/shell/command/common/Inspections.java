@@ -6,11 +6,9 @@ import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.api.Traceable.Trace;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.messages.Language;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
@@ -45,13 +43,8 @@ public final class Inspections {
     public static String snapshot(Ark ark, ClusterSnapshot snapshot, Tag tag) {
         var seen = ask(ark, snapshot, tag, Inspection.SNAPSHOT, "take a snapshot");
         if (!seen.outcome().equals("OK")) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "cannot take a snapshot of {}: {}, {}. Nothing was written.",
-                            tag,
-                            seen.outcome(),
-                            seen.reason()));
+            throw Exit.FAILED.failure(
+                    "cannot take a snapshot of {}: {}, {}. Nothing was written.", tag, seen.outcome(), seen.reason());
         }
         return lines(seen);
     }
@@ -63,6 +56,15 @@ public final class Inspections {
         }
         var known = outcome.equals("OK") && !has(findings, Severity.UNKNOWN);
         return known && !has(findings, Severity.WARNING) ? Exit.OK : Exit.DEGRADED;
+    }
+
+    /** The exit code for the outcome of a check or another action. */
+    public static Exit exit(String outcome) {
+        return switch (outcome) {
+            case "OK", "HEALTHY" -> Exit.OK;
+            case "UNKNOWN", "UNANSWERED", "DRIFTED" -> Exit.DEGRADED;
+            default -> Exit.FAILED;
+        };
     }
 
     private static boolean has(List<Finding> findings, Severity severity) {

@@ -6,7 +6,6 @@ import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.api.Ability;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
-import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.replication.ReplicationPolicy;
@@ -33,7 +32,7 @@ public final class KitCheck {
         return kits.kits().stream()
                 .filter(k -> k.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(Exit.NOT_FOUND, missing(kits, name)));
+                .orElseThrow(() -> Exit.NOT_FOUND.failure(missing(kits, name)));
     }
 
     private static String missing(KitList list, String name) {
@@ -70,8 +69,7 @@ public final class KitCheck {
 
     /** The failure for a kit that lacks an ability. */
     public static CommandFailure unable(String kit, Object tag, String cannot) {
-        return new CommandFailure(
-                Exit.REFUSED, Message.of("kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, cannot, kit));
+        return Exit.REFUSED.failure("kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, cannot, kit);
     }
 
     /** A kit that is yet to be pushed has no known abilities, and passes. */
@@ -82,23 +80,24 @@ public final class KitCheck {
         var isSynchronous =
                 policy.mode() == ReplicationPolicy.Mode.SYNCHRONOUS || policy.mode() == ReplicationPolicy.Mode.STRICT;
         if (isSynchronous && kit.abilities().contains(Ability.ASYNCHRONOUS_ONLY.name())) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} cannot replicate synchronously: the database of kit {} acknowledges a write before a standby"
-                                    + " has it. Next: use --policy replication=asynchronous, and set accept-loss",
-                            tag,
-                            kit.name()));
+            throw Exit.REFUSED.failure(
+                    "{} cannot replicate synchronously: the database of kit {} acknowledges a write before a standby"
+                            + " has it. Next: use --policy replication=asynchronous, and set accept-loss",
+                    tag,
+                    kit.name());
         }
     }
 
     public static void complete(Kit kit, NodeParameters given) {
         var missing = missing(kit, given);
         if (!missing.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of("kit {} needs {}: give --param NAME=VALUE.\n{}", kit.name(), missing, list(kit)));
+            throw Exit.USAGE.failure("kit {} needs {}: give --param NAME=VALUE.\n{}", kit.name(), missing, list(kit));
         }
+        valid(kit, given);
+    }
+
+    /** Fails for a parameter that the kit does not have, and for a value of the wrong type. */
+    public static void valid(Kit kit, NodeParameters given) {
         known(kit, names(given));
         readable(kit, given.everywhere());
         given.byNode().values().forEach(own -> readable(kit, own));
@@ -124,13 +123,8 @@ public final class KitCheck {
     public static void optional(Kit kit, NodeParameters remaining) {
         var missing = missing(kit, remaining);
         if (!missing.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "kit {} needs {}, so it cannot be removed. Next: ark kit show {}",
-                            kit.name(),
-                            missing,
-                            kit.name()));
+            throw Exit.REFUSED.failure(
+                    "kit {} needs {}, so it cannot be removed. Next: ark kit show {}", kit.name(), missing, kit.name());
         }
     }
 
@@ -141,7 +135,7 @@ public final class KitCheck {
                     .filter(text -> SecretParameters.secretIn(text).isEmpty())
                     .flatMap(text -> problem(parameter, text))
                     .ifPresent(problem -> {
-                        throw new CommandFailure(Exit.USAGE, Message.of("kit {}, {}", kit.name(), problem));
+                        throw Exit.USAGE.failure("kit {}, {}", kit.name(), problem);
                     });
         }
     }
@@ -158,8 +152,7 @@ public final class KitCheck {
         var known = kit.parameters().stream().map(Parameter::name).toList();
         var unknown = named.stream().filter(p -> !known.contains(p)).toList();
         if (!unknown.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.USAGE, Message.of("kit {} has no parameter {}.\n{}", kit.name(), unknown, list(kit)));
+            throw Exit.USAGE.failure("kit {} has no parameter {}.\n{}", kit.name(), unknown, list(kit));
         }
     }
 

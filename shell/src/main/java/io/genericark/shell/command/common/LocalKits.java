@@ -76,10 +76,9 @@ public final class LocalKits {
             try {
                 return Scratch.kits(scripts, plugins, wanted);
             } catch (TrialHost.Lost e) {
-                throw new CommandFailure(
-                        Exit.FAILED, Message.of("kits of {} cannot be loaded: {}", scripts, e.getMessage()));
+                throw Exit.FAILED.failure("kits of {} cannot be loaded: {}", scripts, e.getMessage());
             } catch (IOException e) {
-                throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
+                throw Exit.FAILED.failure("cannot start a kit-host: {}", e.getMessage());
             }
         }
 
@@ -92,8 +91,7 @@ public final class LocalKits {
 
     /** @param next what to type, unless the reason has its own advice */
     public static CommandFailure missing(String why, String next) {
-        return new CommandFailure(
-                Exit.NOT_FOUND,
+        return Exit.NOT_FOUND.failure(
                 Diagnostic.hasAdvice(why) ? Message.of("{}", why) : Message.of("{}. Next: {}", why, next));
     }
 
@@ -176,10 +174,10 @@ public final class LocalKits {
                 ownScripts = LocalNode.config(ark, NodeConfigFile.USUAL)
                         .map(ArkConfig::scriptsDir)
                         .orElse(OWN_SCRIPTS);
-                ark.tell(Message.of(
+                ark.tell(
                         "warning: the node does not say which files it uses, so {} and the shipped kits are searched: {}",
                         ownScripts,
-                        e.getMessage()));
+                        e.getMessage());
             }
         }
         return files;

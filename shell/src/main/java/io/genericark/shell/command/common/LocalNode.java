@@ -3,7 +3,6 @@ package io.genericark.shell.command.common;
 import io.genericark.config.ArkConfig;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigRefusedException;
-import io.genericark.core.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public final class LocalNode {
         try {
             return Optional.of(ConfigFile.load(file).config());
         } catch (ConfigRefusedException e) {
-            ark.tell(Message.of("warning: {} cannot be read, so the default directories are used", file));
+            ark.tell("warning: {} cannot be read, so the default directories are used", file);
             return Optional.empty();
         }
     }

@@ -16,8 +16,7 @@ public final class Lookup {
     public static Resource resource(ClusterSnapshot snapshot, Tag tag) {
         var resource = snapshot.state().resources().get(tag);
         if (resource == null) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND, Message.of("there is no resource {}. Next: ark resource list", tag));
+            throw Exit.NOT_FOUND.failure("there is no resource {}. Next: ark resource list", tag);
         }
         return resource;
     }
@@ -25,16 +24,10 @@ public final class Lookup {
     public static ClusterNode node(ClusterSnapshot snapshot, NodeId id) {
         var node = snapshot.state().nodes().get(id);
         if (node == null) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND,
-                    Message.of(
-                            "there is no node {}; the nodes are {}",
-                            id,
-                            String.join(
-                                    " ",
-                                    snapshot.state().nodes().keySet().stream()
-                                            .map(NodeId::value)
-                                            .toList())));
+            throw Exit.NOT_FOUND.failure(
+                    "there is no node {}; the nodes are {}",
+                    id,
+                    Message.words(snapshot.state().nodes().keySet()));
         }
         return node;
     }

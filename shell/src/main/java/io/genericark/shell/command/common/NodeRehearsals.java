@@ -2,11 +2,9 @@ package io.genericark.shell.command.common;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.rehearsal.RehearsedResource;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.time.Duration;
 import java.util.Collections;
@@ -45,15 +43,14 @@ public final class NodeRehearsals {
 
     private void pause(NodeId node) {
         if (ark.console().time().nowMillis() >= endMillis) {
-            throw new CommandFailure(
-                    Exit.WAITED_TOO_LONG,
-                    Message.of("{} is still rehearsing. Next, a little later: ark rehearse --last", node));
+            throw Exit.WAITED_TOO_LONG.failure(
+                    "{} is still rehearsing. Next, a little later: ark rehearse --last", node);
         }
         try {
             ark.console().time().pause(ASK_EVERY_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(Exit.INTERRUPTED, "interrupted");
+            throw Exit.INTERRUPTED.failure("interrupted");
         }
     }
 }

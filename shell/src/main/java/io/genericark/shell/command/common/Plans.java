@@ -72,7 +72,7 @@ public final class Plans {
                 && !ark.hasYes()
                 && ark.console().canAsk()
                 && !ark.console().confirms("Continue?")) {
-            throw new CommandFailure(Exit.FAILED, "nothing was done");
+            throw Exit.FAILED.failure("nothing was done");
         }
     }
 
@@ -91,7 +91,7 @@ public final class Plans {
                 .toList();
         if (!ended.isEmpty()) {
             var lines = new Message(String.join("\n", Collections.nCopies(ended.size(), "{}")), ended);
-            throw new CommandFailure(Exit.REFUSED, Message.of("{}\nNothing was done.", lines));
+            throw Exit.REFUSED.failure("{}\nNothing was done.", lines);
         }
         warn(impacts);
     }
@@ -104,17 +104,15 @@ public final class Plans {
     }
 
     private void tell(Impact impact) {
-        ark.tell(Message.of("warning: {}", impact.message()));
+        ark.tell("warning: {}", impact.message());
     }
 
     /** Without quorum the cluster decides nothing, and this node does not know its present state. */
     public static void requireQuorum(ClusterSnapshot snapshot) {
         if (!snapshot.hasQuorum()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} Nothing was done. Next: ark quorum status",
-                            QuorumView.of(snapshot).warning()));
+            throw Exit.REFUSED.failure(
+                    "{} Nothing was done. Next: ark quorum status",
+                    QuorumView.of(snapshot).warning());
         }
     }
 
@@ -122,14 +120,12 @@ public final class Plans {
     public static void requireHeard(ClusterSnapshot snapshot, Command command) {
         if (command instanceof Command.Switchover move
                 && snapshot.peer(move.to()).filter(p -> p.pathsUp() == 0).isPresent()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} does not answer {} and may be down; nothing was done. Next: ark why {}; if it runs,"
-                                    + " repeat the command with --yes",
-                            move.to(),
-                            snapshot.report().node(),
-                            move.to()));
+            throw Exit.REFUSED.failure(
+                    "{} does not answer {} and may be down; nothing was done. Next: ark why {}; if it runs,"
+                            + " repeat the command with --yes",
+                    move.to(),
+                    snapshot.report().node(),
+                    move.to());
         }
     }
 
@@ -188,8 +184,7 @@ public final class Plans {
                 () -> ark.banner(snapshot)
                         + (isEmpty
                                 ? unchanged(snapshot, command)
-                                : PlanText.of(plan.steps(), ark.console().page())
-                                        + new VipMoves(ark).text(plan.writes())),
+                                : PlanText.of(plan.steps(), ark.page()) + new VipMoves(ark).text(plan.writes())),
                 () -> Json.document("ark.plan/1", plan),
                 () -> plan.id().isEmpty() ? List.of() : List.of(plan.id()));
         if (!isEmpty && ark.format() == Format.TABLE) {
@@ -226,7 +221,7 @@ public final class Plans {
         if (steps.stream().noneMatch(s -> s.kind() == Step.Kind.REMOVE)) {
             return Optional.empty();
         }
-        ark.tell((PlanText.of(steps, ark.console().page()) + new VipMoves(ark).text(writes)).stripTrailing());
+        ark.tell((PlanText.of(steps, ark.page()) + new VipMoves(ark).text(writes)).stripTrailing());
         warn(snapshot, commands);
         return ask("Continue?");
     }

@@ -1,7 +1,6 @@
 package io.genericark.shell.command.common;
 
 import io.genericark.admin.AdminRequest;
-import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.TreeSet;
@@ -18,17 +17,17 @@ record PushQuestion(Ark ark) {
             return;
         }
         found.files()
-                .forEach((node, files) -> ark.tell(Message.of(
+                .forEach((node, files) -> ark.tell(
                         "warning: {} has changes that this node lacks, in {}. The push replaces them, and keeps a copy in .replaced in the"
                                 + " scripts directory. To keep them in use, run ark kit push {} there instead",
                         node,
                         String.join(", ", files),
-                        push.name())));
+                        push.name()));
         found.unknown()
-                .forEach((node, why) -> ark.tell(
-                        Message.of("warning: {} may have changes that the push would replace: {}", node, why)));
+                .forEach((node, why) ->
+                        ark.tell("warning: {} may have changes that the push would replace: {}", node, why));
         if (!ark.hasYes() && !ark.console().confirms("Continue?")) {
-            throw new CommandFailure(Exit.FAILED, "nothing was done");
+            throw Exit.FAILED.failure("nothing was done");
         }
         var _ = ark.node().review(new AdminRequest.ReviewPush(push, nodes));
     }

@@ -1,11 +1,17 @@
 package io.genericark.shell.command.common;
 
+import io.genericark.core.Message;
+import io.genericark.shell.render.Page;
+import io.genericark.shell.view.ClusterSnapshot;
+import java.time.ZoneId;
+import java.util.Collection;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command below {@code ark}. */
+/** A command below {@code ark}, with short names for what most commands need of {@link Ark}. */
 public abstract class Subcommand {
     @Spec
     private @Nullable CommandSpec own;
@@ -14,5 +20,53 @@ public abstract class Subcommand {
     protected final Ark ark() {
         return (Ark)
                 Objects.requireNonNull(own, "not part of a command line").root().userObject();
+    }
+
+    protected final ClusterSnapshot snapshot() {
+        return ark().node().snapshot();
+    }
+
+    protected final CommandSubmitter submitter() {
+        return new CommandSubmitter(ark());
+    }
+
+    protected final Plans plans() {
+        return new Plans(ark());
+    }
+
+    protected final Page page() {
+        return ark().page();
+    }
+
+    protected final ZoneId zone() {
+        return ark().console().time().zone();
+    }
+
+    protected final long nowMillis() {
+        return ark().console().time().nowMillis();
+    }
+
+    protected final String banner(ClusterSnapshot snapshot) {
+        return ark().banner(snapshot);
+    }
+
+    protected final void print(Supplier<String> table, Supplier<String> json, Supplier<Collection<String>> names) {
+        ark().print(table, json, names);
+    }
+
+    protected final String say(Message message) {
+        return ark().say(message);
+    }
+
+    protected final String say(String template, @Nullable Object... values) {
+        return ark().say(template, values);
+    }
+
+    protected final void tell(Message message) {
+        ark().tell(message);
+    }
+
+    protected final void tell(String template, @Nullable Object... values) {
+        ark().tell(template, values);
     }
 }

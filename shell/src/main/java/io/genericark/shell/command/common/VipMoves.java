@@ -125,13 +125,13 @@ public final class VipMoves {
                 dryRun.plan().findings().stream()
                         .filter(finding ->
                                 finding.kind() != PlanFinding.Kind.MISSING && finding.kind() != PlanFinding.Kind.ZONE)
-                        .forEach(finding -> ark.tell(Message.of("warning: {}", finding.toString())));
+                        .forEach(finding -> ark.tell("warning: {}", finding.toString()));
                 return new Move(writes, from == null ? List.of() : dryRun.cutOff(from.value()));
             }
         } catch (CommandFailure | UnreadableSnapshotException | IllegalArgumentException e) {
             why = String.valueOf(e.getMessage());
         }
-        ark.tell(Message.of("warning: it is unknown whether all clients of {} reach {}: {}", tag, to, why));
+        ark.tell("warning: it is unknown whether all clients of {} reach {}: {}", tag, to, why);
         return new Move(writes, List.of());
     }
 
@@ -145,23 +145,21 @@ public final class VipMoves {
                 .collect(Collectors.joining("\n"));
         var problem = Message.of("on {}, {} would lose clients that reach it now:\n{}", to, tag, clients);
         if (anyway != null) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{}\nNothing was done. Next: ark vip plan {} --to {}; to move it anyway, {}",
-                            problem,
-                            tag,
-                            to,
-                            anyway));
+            throw Exit.REFUSED.failure(
+                    "{}\nNothing was done. Next: ark vip plan {} --to {}; to move it anyway, {}",
+                    problem,
+                    tag,
+                    to,
+                    anyway);
         }
-        ark.tell(Message.of("warning: {}", problem));
+        ark.tell("warning: {}", problem);
     }
 
     /** The writes as lines; nothing if there are none. */
     public String text(List<Write> writes) {
         return writes.isEmpty()
                 ? ""
-                : ark.say(Message.of("Writes in AWS, in this order:")) + "\n"
+                : ark.say("Writes in AWS, in this order:") + "\n"
                         + writes.stream()
                                 .map(write -> "  " + write.target() + ": " + write.change() + "\n")
                                 .collect(Collectors.joining());

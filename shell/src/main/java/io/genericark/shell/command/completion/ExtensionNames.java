@@ -2,24 +2,14 @@ package io.genericark.shell.command.completion;
 
 import io.genericark.shell.command.common.Ark;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 
 /** Nodes as {@code NODE:}, behind those that the word has already, for completion. */
-public final class ExtensionNames implements Iterable<String> {
-    private final Ark ark;
-
-    ExtensionNames(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class ExtensionNames extends Completions {
     @Override
-    public Iterator<String> iterator() {
+    protected Stream<String> names(Ark ark) {
         var done = ark.begun().substring(0, ark.begun().lastIndexOf(',') + 1);
         var there = Arrays.asList(done.split(":\\d*,", -1));
-        return StreamSupport.stream(new NodeNames(ark).spliterator(), false)
-                .filter(node -> !there.contains(node))
-                .map(node -> done + node + ":")
-                .iterator();
+        return new NodeNames().names(ark).filter(node -> !there.contains(node)).map(node -> done + node + ":");
     }
 }

@@ -2,26 +2,12 @@ package io.genericark.shell.command.completion;
 
 import io.genericark.core.NodeId;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.session.CommandFailure;
-import java.util.Iterator;
-import java.util.List;
+import java.util.stream.Stream;
 
-/** The nodes of the cluster, for completion; none when the node does not answer. */
-public final class NodeNames implements Iterable<String> {
-    private final Ark ark;
-
-    NodeNames(Ark ark) {
-        this.ark = ark;
-    }
-
+/** The nodes of the cluster. */
+public final class NodeNames extends Completions {
     @Override
-    public Iterator<String> iterator() {
-        try {
-            return ark.node().snapshot().state().nodes().keySet().stream()
-                    .map(NodeId::value)
-                    .iterator();
-        } catch (CommandFailure unreachable) {
-            return List.<String>of().iterator();
-        }
+    protected Stream<String> names(Ark ark) {
+        return ark.node().snapshot().state().nodes().keySet().stream().map(NodeId::value);
     }
 }

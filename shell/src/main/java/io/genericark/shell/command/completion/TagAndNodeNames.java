@@ -1,22 +1,12 @@
 package io.genericark.shell.command.completion;
 
 import io.genericark.shell.command.common.Ark;
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.stream.Stream;
 
 /** Tags and nodes together, for completion. */
-public final class TagAndNodeNames implements Iterable<String> {
-    private final Ark ark;
-
-    TagAndNodeNames(Ark ark) {
-        this.ark = ark;
-    }
-
+public final class TagAndNodeNames extends Completions {
     @Override
-    public Iterator<String> iterator() {
-        var all = new ArrayList<String>();
-        new TagNames(ark).forEach(all::add);
-        new NodeNames(ark).forEach(all::add);
-        return all.iterator();
+    protected Stream<String> names(Ark ark) {
+        return Stream.concat(new TagNames().names(ark), new NodeNames().names(ark));
     }
 }

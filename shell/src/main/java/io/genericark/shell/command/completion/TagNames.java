@@ -2,26 +2,12 @@ package io.genericark.shell.command.completion;
 
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.session.CommandFailure;
-import java.util.Iterator;
-import java.util.List;
+import java.util.stream.Stream;
 
-/** The tags of the cluster, for completion; none when the node does not answer. */
-public final class TagNames implements Iterable<String> {
-    private final Ark ark;
-
-    TagNames(Ark ark) {
-        this.ark = ark;
-    }
-
+/** The tags of the cluster. */
+public final class TagNames extends Completions {
     @Override
-    public Iterator<String> iterator() {
-        try {
-            return ark.node().snapshot().state().resources().keySet().stream()
-                    .map(Tag::value)
-                    .iterator();
-        } catch (CommandFailure unreachable) {
-            return List.<String>of().iterator();
-        }
+    protected Stream<String> names(Ark ark) {
+        return ark.node().snapshot().state().resources().keySet().stream().map(Tag::value);
     }
 }

@@ -205,7 +205,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         var began = time.nowMillis();
         var informed = began;
         while (true) {
-            var snapshot = snapshot();
+            var snapshot = snapshotIfReachable();
             var drill = snapshot.stream()
                     .flatMap(each -> each.state().drills().all().stream())
                     .filter(each -> each.id() > after)
@@ -229,7 +229,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         }
     }
 
-    private Optional<ClusterSnapshot> snapshot() {
+    private Optional<ClusterSnapshot> snapshotIfReachable() {
         try {
             return Optional.of(ark().node().bareSnapshot());
         } catch (CommandFailure e) {

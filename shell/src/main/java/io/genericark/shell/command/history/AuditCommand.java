@@ -4,7 +4,6 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.audit.AuditEntry;
 import io.genericark.audit.Requester;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.logging.LogLine;
@@ -14,7 +13,6 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.AuditText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.EachNode;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.AuditRow;
@@ -69,9 +67,9 @@ public final class AuditCommand extends Subcommand implements Callable<Integer> 
     @Override
     public Integer call() throws InterruptedException {
         if (count < 1 || count > MOST) {
-            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
+            throw Exit.USAGE.failure("--count must be from 1 to {}, not {}", MOST, count);
         }
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var from = since == null ? 0 : Math.max(0, snapshot.nowMillis() - since.toMillis());
         var nodes = new TreeSet<>(snapshot.state().nodes().keySet());
         nodes.add(snapshot.report().node());
@@ -98,16 +96,12 @@ public final class AuditCommand extends Subcommand implements Callable<Integer> 
                                 each.getKey().value(),
                                 String.valueOf(each.getValue().getMessage())))
                         .toList());
-        ark().print(
-                        () -> new AuditText(
-                                        ark().console().page(),
-                                        ark().console().time().zone())
-                                .list(audit),
-                        () -> Json.document("ark.audit/1", snapshot, "audit", audit),
-                        List::of);
+        print(
+                () -> new AuditText(page(), zone()).list(audit),
+                () -> Json.document("ark.audit/1", snapshot, "audit", audit),
+                List::of);
         audit.missing()
-                .forEach(each -> ark().tell(
-                                Message.of("note: requests that {} refused are missing: {}", each.node(), each.why())));
+                .forEach(each -> tell("note: requests that {} refused are missing: {}", each.node(), each.why()));
         return (audit.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 

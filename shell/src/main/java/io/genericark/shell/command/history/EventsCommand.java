@@ -3,9 +3,9 @@ package io.genericark.shell.command.history;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.EventText;
 import io.genericark.shell.session.Exit;
@@ -21,10 +21,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "events", description = "Shows cluster events, each with its reason.")
-public final class EventsCommand implements Callable<Integer> {
+public final class EventsCommand extends Subcommand implements Callable<Integer> {
     private record One(ClusterEvent event) {}
-
-    private final Ark ark;
 
     @Option(
             names = {"-f", "--follow"},
@@ -41,13 +39,9 @@ public final class EventsCommand implements Callable<Integer> {
             description = "only events of this resource and its hierarchy")
     private @Nullable Tag tag;
 
-    EventsCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var wanted = wanted(snapshot);
         var kept = snapshot.state().events().stream().filter(wanted).toList();
         if (follow) {
@@ -55,8 +49,8 @@ public final class EventsCommand implements Callable<Integer> {
             return Exit.OK.code();
         }
         var text = text();
-        ark.print(
-                () -> ark.banner(snapshot) + kept.stream().map(text::line).collect(Collectors.joining()),
+        print(
+                () -> banner(snapshot) + kept.stream().map(text::line).collect(Collectors.joining()),
                 () -> Json.document("ark.events/1", snapshot, "events", kept),
                 List::of);
         return Exit.OK.code();
@@ -64,20 +58,20 @@ public final class EventsCommand implements Callable<Integer> {
 
     private void follow(ClusterSnapshot snapshot, Predicate<ClusterEvent> wanted) {
         if (!snapshot.hasQuorum()) {
-            ark.tell(ark.banner(snapshot).stripTrailing());
+            tell(banner(snapshot).stripTrailing());
         }
         var text = text();
-        ark.node().watch(0, reply -> {
+        ark().node().watch(0, reply -> {
             var event = reply.event();
             if (wanted.test(event)) {
-                ark.print(() -> text.line(event), () -> Json.document("ark.event/1", new One(event)), List::of);
+                print(() -> text.line(event), () -> Json.document("ark.event/1", new One(event)), List::of);
             }
-            return !ark.console().out().checkError();
+            return !ark().console().out().checkError();
         });
     }
 
     private EventText text() {
-        return new EventText(ark.console().page(), ark.console().time().zone());
+        return new EventText(page(), zone());
     }
 
     private Predicate<ClusterEvent> wanted(ClusterSnapshot snapshot) {

@@ -1,13 +1,11 @@
 package io.genericark.shell.command.history;
 
-import io.genericark.core.Message;
 import io.genericark.messages.CatalogueEntry;
 import io.genericark.messages.Language;
 import io.genericark.messages.MessageCatalogue;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.ExplanationText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ExplanationRow;
 import java.util.List;
@@ -32,27 +30,24 @@ public final class ExplainCommand extends Subcommand implements Callable<Integer
     @Override
     public Integer call() {
         var entries = number == null ? MessageCatalogue.get().entries() : List.of(entry(number));
-        var page = ark().console().page();
-        ark().print(
-                        () -> number == null
-                                ? ExplanationText.list(entries, page)
-                                : ExplanationText.one(entries.getFirst(), page),
-                        () -> Json.document(
-                                "ark.explain/1",
-                                new Explained(entries.stream()
-                                        .map(entry -> ExplanationRow.of(entry, Language.ENGLISH))
-                                        .toList())),
-                        () -> entries.stream().map(CatalogueEntry::number).toList());
+        var page = page();
+        print(
+                () -> number == null
+                        ? ExplanationText.list(entries, page)
+                        : ExplanationText.one(entries.getFirst(), page),
+                () -> Json.document(
+                        "ark.explain/1",
+                        new Explained(entries.stream()
+                                .map(entry -> ExplanationRow.of(entry, Language.ENGLISH))
+                                .toList())),
+                () -> entries.stream().map(CatalogueEntry::number).toList());
         return Exit.OK.code();
     }
 
     private static CatalogueEntry entry(String typed) {
         return MessageCatalogue.get()
                 .entry(typed)
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.NOT_FOUND,
-                        Message.of(
-                                "no message has the number {} in this version of ark. Next, for the list: ark explain",
-                                typed)));
+                .orElseThrow(() -> Exit.NOT_FOUND.failure(
+                        "no message has the number {} in this version of ark. Next, for the list: ark explain", typed));
     }
 }

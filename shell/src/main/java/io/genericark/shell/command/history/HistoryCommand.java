@@ -1,7 +1,6 @@
 package io.genericark.shell.command.history;
 
 import io.genericark.admin.AdminRequest;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
@@ -9,19 +8,19 @@ import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.completion.Completions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.HistoryText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.HistoryView;
 import io.genericark.shell.view.OperationRow;
 import io.genericark.shell.view.OperationView;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,11 +72,8 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
         if (id == null) {
             list();
         } else if (tag != null || node != null || since != null) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "an ID names one operation, so --tag, --node and --since do not apply. Next: ark history {}",
-                            id));
+            throw Exit.USAGE.failure(
+                    "an ID names one operation, so --tag, --node and --since do not apply. Next: ark history {}", id);
         } else {
             show(id);
         }
@@ -85,21 +81,21 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
     }
 
     private void show(OperationId asked) {
-        var now = ark().console().time().nowMillis();
+        var now = nowMillis();
         for (var operation : ark().node().operation(asked).operations()) {
             var shown = OperationView.of(operation, now);
-            ark().print(
-                            () -> text().one(shown),
-                            () -> Json.document("ark.operation/1", shown),
-                            () -> List.of(shown.operation().id()));
+            print(
+                    () -> text().one(shown),
+                    () -> Json.document("ark.operation/1", shown),
+                    () -> List.of(shown.operation().id()));
         }
     }
 
     private void list() {
         if (count < 1 || count > MOST) {
-            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, count));
+            throw Exit.USAGE.failure("--count must be from 1 to {}, not {}", MOST, count);
         }
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var from = since == null ? 0 : snapshot.nowMillis() - since.toMillis();
         var found = ark().node()
                 .history(new AdminRequest.Operations(
@@ -118,36 +114,23 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
                         .map(operation -> OperationRow.of(operation, snapshot.nowMillis()))
                         .toList(),
                 found.gaps());
-        ark().print(
-                        () -> ark().banner(snapshot) + text().list(history),
-                        () -> Json.document("ark.history/1", snapshot, "history", history),
-                        () -> history.operations().stream()
-                                .map(OperationRow::id)
-                                .toList());
+        print(
+                () -> banner(snapshot) + text().list(history),
+                () -> Json.document("ark.history/1", snapshot, "history", history),
+                () -> history.operations().stream().map(OperationRow::id).toList());
     }
 
     private HistoryText text() {
-        return new HistoryText(ark().console().page(), ark().console().time().zone());
+        return new HistoryText(page(), zone());
     }
 
-    /** The latest operations, for completion; none when the node does not answer. */
-    static final class OperationIds implements Iterable<String> {
-        private final Ark ark;
-
-        OperationIds(Ark ark) {
-            this.ark = ark;
-        }
-
+    /** The latest operations. */
+    static final class OperationIds extends Completions {
         @Override
-        public Iterator<String> iterator() {
-            try {
-                var latest = new AdminRequest.Operations("", "", 0, HistoryCommand.SHOWN);
-                return ark.node().history(latest).operations().stream()
-                        .map(operation -> operation.id().toString())
-                        .iterator();
-            } catch (CommandFailure unreachable) {
-                return List.<String>of().iterator();
-            }
+        protected Stream<String> names(Ark ark) {
+            var latest = new AdminRequest.Operations("", "", 0, HistoryCommand.SHOWN);
+            return ark.node().history(latest).operations().stream()
+                    .map(operation -> operation.id().toString());
         }
     }
 }

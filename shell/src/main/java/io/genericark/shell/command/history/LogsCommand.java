@@ -1,6 +1,5 @@
 package io.genericark.shell.command.history;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Json;
@@ -78,9 +77,9 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var most = count == null ? (since == null ? SHOWN : MOST) : count;
         if (most < 1 || most > MOST) {
-            throw new CommandFailure(Exit.USAGE, Message.of("--count must be from 1 to {}, not {}", MOST, most));
+            throw Exit.USAGE.failure("--count must be from 1 to {}, not {}", MOST, most);
         }
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var from = since == null ? 0 : Math.max(0, snapshot.nowMillis() - since.toMillis());
         var reader = new NodeLogReader(ark().node(), from, level, Objects.toString(tag, ""));
         var found = EachNode.ask(nodes(snapshot), each -> reader.latest(each, most));
@@ -93,14 +92,14 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
         if (node != null && found.missing().containsKey(node)) {
             throw Objects.requireNonNull(found.missing().get(node));
         }
-        found.missing().forEach((each, why) -> ark().tell(Message.of("note: no log of {}: {}", each, why.message())));
+        found.missing().forEach((each, why) -> tell("note: no log of {}: {}", each, why.message()));
         if (since != null
                 && (lines.size() > most
                         || found.answers().values().stream()
                                 .anyMatch(part -> part.lines().size() >= most))) {
-            ark().tell(Message.of(
+            tell(
                     "note: these are only the latest {} lines of that time. Next: choose with --level, --tag or --node",
-                    most));
+                    most);
         }
         if (follow) {
             follow(reader, found, once);
@@ -123,11 +122,11 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
                 .mapToInt(each -> each.value().length())
                 .max()
                 .orElse(1);
-        return new LogText(ark().console().page(), ark().console().time().zone(), width);
+        return new LogText(page(), zone(), width);
     }
 
     private void print(LoggedLine line, LogText text) {
-        ark().print(() -> text.line(line), () -> Json.document("ark.log/1", line), List::of);
+        print(() -> text.line(line), () -> Json.document("ark.log/1", line), List::of);
     }
 
     /** Says once that a node does not answer, and goes on; also when the one on this machine restarts. */
@@ -136,7 +135,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
         var last = new HashMap<NodeId, Long>();
         var silent = new TreeSet<>(first.missing().keySet());
         remember(last, first.answers());
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         while (!ark().console().out().checkError()) {
             ark().console().time().pause(ASK_EVERY_MILLIS);
             var next = EachNode.ask(
@@ -151,7 +150,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
             remember(last, next.answers());
             next.missing().forEach((each, why) -> {
                 if (silent.add(each)) {
-                    ark().tell(Message.of("note: no log of {} for now: {}", each, why.getMessage()));
+                    tell("note: no log of {} for now: {}", each, why.getMessage());
                 }
             });
             silent.removeAll(next.answers().keySet());
@@ -166,7 +165,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
     /** Nodes may join meanwhile. */
     private ClusterSnapshot newest(ClusterSnapshot snapshot) {
         try {
-            return ark().node().snapshot();
+            return snapshot();
         } catch (CommandFailure restarting) {
             return snapshot;
         }

@@ -9,7 +9,6 @@ import io.genericark.core.state.NodeRole;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.ReportText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.EachNode;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -38,8 +37,8 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
 
     @Override
     public Integer call() throws InterruptedException {
-        var zone = ark().console().time().zone();
-        var snapshot = ark().node().snapshot();
+        var zone = zone();
+        var snapshot = snapshot();
         var asked =
                 month(YearMonth.from(Instant.ofEpochMilli(snapshot.nowMillis()).atZone(zone)));
         var history = ark().node()
@@ -59,13 +58,11 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
                 .forEach((node, why) ->
                         caveats.add(Message.of("The rehearsals of {} are missing: {}", node, why.message())));
         var report = MonthReport.of(snapshot, asked, zone, history.operations(), days.answers(), caveats);
-        var text = new ReportText(report, ark().console().page(), zone);
-        ark().print(
-                        html ? text::html : text::text,
-                        () -> Json.document("ark.report/1", report),
-                        () -> report.interruptions().stream()
-                                .map(OperationRow::id)
-                                .toList());
+        var text = new ReportText(report, page(), zone);
+        print(
+                html ? text::html : text::text,
+                () -> Json.document("ark.report/1", report),
+                () -> report.interruptions().stream().map(OperationRow::id).toList());
         return Exit.OK.code();
     }
 
@@ -92,13 +89,11 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
             return month.isEmpty() ? present : present.minusMonths(1);
         }
         if (!month.matches("[0-9]{4}-(0[1-9]|1[0-2])")) {
-            throw new CommandFailure(
-                    Exit.USAGE, Message.of("'{}' is not a month. Next: ark report --month {}", month, present));
+            throw Exit.USAGE.failure("'{}' is not a month. Next: ark report --month {}", month, present);
         }
         var asked = YearMonth.parse(month);
         if (asked.isAfter(present)) {
-            throw new CommandFailure(
-                    Exit.USAGE, Message.of("{} has not begun. Next: ark report --month {}", month, present));
+            throw Exit.USAGE.failure("{} has not begun. Next: ark report --month {}", month, present);
         }
         return asked;
     }

@@ -3,20 +3,18 @@ package io.genericark.shell.command.kit;
 import io.genericark.admin.AdminReply.Kit;
 import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminRequest.PushKit;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.UnpushKit;
 import io.genericark.core.rules.KitCompatibility;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.render.KitText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.KitRow;
 import java.nio.file.Path;
@@ -40,14 +38,8 @@ import picocli.CommandLine.Parameters;
             KitDocsCommand.class,
             KitIamCommand.class
         })
-public final class KitCommand {
+public final class KitCommand extends Subcommand {
     private record One(Kit kit, KitRow nodes) {}
-
-    private final Ark ark;
-
-    KitCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Command(name = "list", description = "Lists the kits, and the kit files that cannot be used.")
     int list(
@@ -57,18 +49,16 @@ public final class KitCommand {
     }
 
     private int listHere() {
-        KitList kits = ark.node().kits();
-        ark.print(() -> KitText.list(kits, ark.console().page()), () -> Json.document("ark.kits/1", kits), kits::names);
+        KitList kits = ark().node().kits();
+        print(() -> KitText.list(kits, page()), () -> Json.document("ark.kits/1", kits), kits::names);
         return Exit.OK.code();
     }
 
     private int listNodes() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var rows = KitRow.all(snapshot);
-        ark.print(
-                () -> ark.banner(snapshot)
-                        + KitText.nodes(
-                                rows, snapshot.kitProblems(), ark.console().page()),
+        print(
+                () -> banner(snapshot) + KitText.nodes(rows, snapshot.kitProblems(), page()),
                 () -> Json.document("ark.kits-on-nodes/1", snapshot, "kits", rows),
                 () -> rows.stream().map(KitRow::kit).toList());
         return Exit.OK.code();
@@ -76,12 +66,11 @@ public final class KitCommand {
 
     @Command(name = "show", description = "Shows a kit: parameters, timeouts, abilities, and the version on each node.")
     int show(@Parameters(paramLabel = "KIT", completionCandidates = KitNames.class) String name) {
-        var kit = KitCheck.find(ark.node().kitsFor(name), name);
-        var snapshot = ark.node().snapshot();
+        var kit = KitCheck.find(ark().node().kitsFor(name), name);
+        var snapshot = snapshot();
         var row = KitRow.of(snapshot, KitCompatibility.bare(name));
-        ark.print(
-                () -> KitText.one(kit) + KitCheck.list(kit) + "\n\n"
-                        + KitText.nodes(List.of(row), List.of(), ark.console().page()),
+        print(
+                () -> KitText.one(kit) + KitCheck.list(kit) + "\n\n" + KitText.nodes(List.of(row), List.of(), page()),
                 () -> Json.document("ark.kit/1", new One(kit, row)),
                 () -> List.of(kit.name()));
         return Exit.OK.code();
@@ -111,7 +100,7 @@ public final class KitCommand {
             @Mixin WaitOptions wait)
             throws InterruptedException {
         refuseArchive(KitCompatibility.bare(name));
-        return new CommandSubmitter(ark)
+        return submitter()
                 .push(
                         new PushKit(
                                 KitCompatibility.bare(name),
@@ -122,17 +111,15 @@ public final class KitCommand {
     }
 
     private void refuseArchive(String name) {
-        ark.node().kits().kits().stream()
+        ark().node().kits().kits().stream()
                 .filter(kit -> KitCompatibility.bare(kit.name()).equals(name))
                 .filter(kit -> LocalKits.isArchive(Path.of(kit.source())))
                 .findFirst()
                 .ifPresent(kit -> {
-                    throw new CommandFailure(
-                            Exit.REFUSED,
-                            Message.of(
-                                    "{} is a kit of {}, and only script kits can be pushed. Next: ark plugin install FILE --all-nodes",
-                                    name,
-                                    kit.source()));
+                    throw Exit.REFUSED.failure(
+                            "{} is a kit of {}, and only script kits can be pushed. Next: ark plugin install FILE --all-nodes",
+                            name,
+                            kit.source());
                 });
     }
 
@@ -143,6 +130,6 @@ public final class KitCommand {
 
     @Command(name = "unpush", description = "Stops distributing a pushed kit. Existing copies are kept.")
     int unpush(@Parameters(paramLabel = "KIT") String name) {
-        return new CommandSubmitter(ark).now(new UnpushKit(KitCompatibility.bare(name)));
+        return submitter().now(new UnpushKit(KitCompatibility.bare(name)));
     }
 }

@@ -1,9 +1,9 @@
 package io.genericark.shell.command.kit;
 
 import io.genericark.authoring.KitPage;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,10 +12,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "docs", description = "Prints the documentation of a kit as Markdown: parameters, timeouts, abilities.")
-final class KitDocsCommand implements Callable<Integer> {
+final class KitDocsCommand extends Subcommand implements Callable<Integer> {
     private record Docs(String kit, String markdown) {}
-
-    private final Ark ark;
 
     @Parameters(paramLabel = "KIT", completionCandidates = LocalKits.Names.class, description = "kit name or file")
     private String kit = "";
@@ -23,16 +21,12 @@ final class KitDocsCommand implements Callable<Integer> {
     @Mixin
     private LocalKits kits = new LocalKits();
 
-    KitDocsCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var found = kits.of(kit, ark).find();
+        var found = kits.of(kit, ark()).find();
         var page = KitPage.of(found);
         var name = found.descriptor().name();
-        ark.print(() -> page, () -> Json.document("ark.kit-docs/1", new Docs(name, page)), () -> List.of(name));
+        print(() -> page, () -> Json.document("ark.kit-docs/1", new Docs(name, page)), () -> List.of(name));
         return Exit.OK.code();
     }
 }

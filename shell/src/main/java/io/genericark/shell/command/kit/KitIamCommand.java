@@ -1,10 +1,8 @@
 package io.genericark.shell.command.kit;
 
-import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.LocalKits;
-import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "Replace the names in capitals (REGION, ACCOUNT, ...).",
             "The kit's page in docs/kits says which statements are needed only with certain parameters."
         })
-final class KitIamCommand implements Callable<Integer> {
+final class KitIamCommand extends Subcommand implements Callable<Integer> {
     /** The format of the policy. */
     enum As {
         JSON,
@@ -29,8 +27,6 @@ final class KitIamCommand implements Callable<Integer> {
     }
 
     private record Policy(String kit, String policy) {}
-
-    private final Ark ark;
 
     @Parameters(paramLabel = "KIT", completionCandidates = LocalKits.Names.class, description = "kit name or file")
     private String kit = "";
@@ -41,25 +37,19 @@ final class KitIamCommand implements Callable<Integer> {
     @Mixin
     private LocalKits kits = new LocalKits();
 
-    KitIamCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var found = kits.of(kit, ark).find();
+        var found = kits.of(kit, ark()).find();
         var name = found.descriptor().name();
         if (found.policy().isEmpty()) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND,
-                    Message.of(
-                            "kit {} has no IAM policy: there is no META-INF/ark/iam/{}.json in {}; a kit that does not"
-                                    + " use AWS needs none",
-                            name,
-                            name,
-                            found.source()));
+            throw Exit.NOT_FOUND.failure(
+                    "kit {} has no IAM policy: there is no META-INF/ark/iam/{}.json in {}; a kit that does not"
+                            + " use AWS needs none",
+                    name,
+                    name,
+                    found.source());
         }
-        ark.print(
+        print(
                 () -> as == As.JSON ? found.policy() : terraform(name, found.policy()),
                 () -> Json.document("ark.kit-iam/1", new Policy(name, found.policy())),
                 () -> List.of(name));

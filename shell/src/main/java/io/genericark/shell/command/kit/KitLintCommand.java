@@ -3,14 +3,13 @@ package io.genericark.shell.command.kit;
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.lint.Lint;
 import io.genericark.authoring.lint.LintFinding;
-import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.RefusedFile;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.KitLintText;
 import io.genericark.shell.session.Exit;
 import java.nio.file.Path;
@@ -33,10 +32,8 @@ import picocli.CommandLine.Parameters;
             "Checks kits without running them, and reports problems with file and line.",
             "Exit code 1 if there are errors; with --strict, also if there are warnings."
         })
-final class KitLintCommand implements Callable<Integer> {
+final class KitLintCommand extends Subcommand implements Callable<Integer> {
     private record Linted(int kits, List<LintFinding> findings) {}
-
-    private final Ark ark;
 
     @Parameters(
             paramLabel = "KIT",
@@ -51,10 +48,6 @@ final class KitLintCommand implements Callable<Integer> {
     @Mixin
     private LocalKits kits = new LocalKits();
 
-    KitLintCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var sources = sources();
@@ -64,13 +57,11 @@ final class KitLintCommand implements Callable<Integer> {
         if (!names.isEmpty()) {
             sources.keySet().stream()
                     .filter(source -> !names.contains(source))
-                    .forEach(source -> ark.tell(Message.of("checked {}", source)));
+                    .forEach(source -> tell("checked {}", source));
         }
         var linted = new Linted(sources.size(), findings);
-        ark.print(
-                () -> findings.stream()
-                                .map(f -> KitLintText.finding(f, ark.console().page()))
-                                .collect(Collectors.joining())
+        print(
+                () -> findings.stream().map(f -> KitLintText.finding(f, page())).collect(Collectors.joining())
                         + KitLintText.summary(linted.kits(), findings),
                 () -> Json.document("ark.kit-lint/1", linted),
                 () -> findings.stream().map(LintFinding::file).distinct().toList());
@@ -85,8 +76,8 @@ final class KitLintCommand implements Callable<Integer> {
     private Map<String, FromHost.Ready> sources() throws InterruptedException {
         var sources = new LinkedHashMap<String, FromHost.Ready>();
         var places = names.isEmpty()
-                ? kits.ofNode(ark)
-                : names.stream().map(name -> kits.of(name, ark)).toList();
+                ? kits.ofNode(ark())
+                : names.stream().map(name -> kits.of(name, ark())).toList();
         if (places.isEmpty()) {
             var ready = kits.all().load(Set.of());
             Stream.concat(

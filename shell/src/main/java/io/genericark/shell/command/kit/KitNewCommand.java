@@ -2,12 +2,10 @@ package io.genericark.shell.command.kit;
 
 import io.genericark.authoring.template.ApiRepository;
 import io.genericark.authoring.template.KitTemplate;
-import io.genericark.core.Message;
 import io.genericark.kitclient.plugins.PluginApi;
 import io.genericark.process.Platform;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,12 +21,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "new", description = "Creates a working kit from a template, for you to adapt.")
-final class KitNewCommand implements Callable<Integer> {
+final class KitNewCommand extends Subcommand implements Callable<Integer> {
     private static final Path SCRIPTS = Path.of("scripts");
 
     private record Made(String kit, String language, List<String> files) {}
-
-    private final Ark ark;
 
     @Parameters(paramLabel = "NAME", description = "letters, digits and '-'")
     private String name = "";
@@ -42,17 +38,11 @@ final class KitNewCommand implements Callable<Integer> {
             description = "where to create it; default: ./scripts if it exists and the kit is a script, else here")
     private @Nullable Path directory;
 
-    KitNewCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         if (Platform.isWindows() && language != KitTemplate.JS) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "only the template js works on Windows. Next: use --lang js, or see docs/guides/windows.md for batch files"));
+            throw Exit.REFUSED.failure(
+                    "only the template js works on Windows. Next: use --lang js, or see docs/guides/windows.md for batch files");
         }
         var repository = ApiRepository.ofThisInstallation();
         var version = apiVersion(repository);
@@ -60,14 +50,14 @@ final class KitNewCommand implements Callable<Integer> {
                 .map(Path::toString)
                 .toList();
         var made = new Made(name, language.name().toLowerCase(Locale.ROOT), files);
-        ark.print(() -> String.join("\n", files) + "\n", () -> Json.document("ark.kit-new/1", made), () -> files);
+        print(() -> String.join("\n", files) + "\n", () -> Json.document("ark.kit-new/1", made), () -> files);
         if (language == KitTemplate.JAVA && version.isEmpty()) {
-            ark.tell(Message.of(
+            tell(
                     "warning: {} does not exist, so Maven will not find plugin-api. Next: copy the directory"
                             + " 'maven' of an installation of ark there",
-                    repository.directory()));
+                    repository.directory());
         }
-        ark.tell(Message.of("Next: {}", next(files.getFirst())));
+        tell("Next: {}", next(files.getFirst()));
         return Exit.OK.code();
     }
 
@@ -75,8 +65,7 @@ final class KitNewCommand implements Callable<Integer> {
         try {
             return repository.version();
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED, Message.of("cannot read {}: {}", repository.directory(), e.getMessage()));
+            throw Exit.FAILED.failure("cannot read {}: {}", repository.directory(), e.getMessage());
         }
     }
 
@@ -84,15 +73,12 @@ final class KitNewCommand implements Callable<Integer> {
         try {
             return language.write(new KitTemplate.Names(name, version, PluginApi.VERSION, repository), where());
         } catch (FileAlreadyExistsException e) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} already exists; nothing was written. Next: choose another name, or --dir DIR",
-                            e.getMessage()));
+            throw Exit.REFUSED.failure(
+                    "{} already exists; nothing was written. Next: choose another name, or --dir DIR", e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
+            throw Exit.USAGE.failure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot write the kit: {}", e.getMessage()));
+            throw Exit.FAILED.failure("cannot write the kit: {}", e.getMessage());
         }
     }
 

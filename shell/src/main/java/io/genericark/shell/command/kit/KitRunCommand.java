@@ -18,11 +18,13 @@ import io.genericark.kitclient.protocol.Python;
 import io.genericark.process.FileAccess;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Format;
+import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.LocalNode;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeConfigFile;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -54,7 +56,7 @@ import picocli.CommandLine.Parameters;
             "Runs one action of a kit once, and shows its output, its calls of ctx, and the call stack of an error.",
             "Needs no cluster. Refuses to start or stop anything with a kit that the cluster is using."
         })
-final class KitRunCommand implements Callable<Integer> {
+final class KitRunCommand extends Subcommand implements Callable<Integer> {
     private static final List<KitAction> ACTIONS = List.of(
             KitAction.RESTORE,
             KitAction.REMOVE,
@@ -89,8 +91,6 @@ final class KitRunCommand implements Callable<Integer> {
             long tookMillis,
             List<KitLogLine> log,
             List<String> answer) {}
-
-    private final Ark ark;
 
     @Parameters(
             index = "0",
@@ -142,37 +142,33 @@ final class KitRunCommand implements Callable<Integer> {
     @Mixin
     private LocalKits kits = new LocalKits();
 
-    KitRunCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var action = action();
-        var place = kits.of(kit, ark);
+        var place = kits.of(kit, ark());
         var cluster = cluster(action);
         var resource = cluster.flatMap(snapshot -> resource(snapshot, place.kit()));
         if (resource.isPresent() && !action.changes() && parameters.isEmpty() && isOfNode(place, resource.get())) {
             return onNode(resource.get(), action);
         }
-        var config = LocalNode.exists(ark)
-                ? LocalNode.config(ark, NodeConfigFile.of(ark, null))
+        var config = LocalNode.exists(ark())
+                ? LocalNode.config(ark(), NodeConfigFile.of(ark(), null))
                 : Optional.<ArkConfig>empty();
         var target = target(place, cluster, resource);
         var printer = new Printer();
         try (var trial = TrialRun.open(trialPlace(place, config, target), place.kit(), printer::add)) {
-            ark.tell(Message.of(
+            tell(
                     "running {} of {} as {}, outside of the cluster",
                     action.word(),
                     trial.kit().source(),
-                    target.tag()));
+                    target.tag());
             return inTrial(trial, target, action, printer);
         } catch (TrialRun.Unusable e) {
             throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
         } catch (TrialHost.Lost e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+            throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
+            throw Exit.FAILED.failure("cannot start a kit-host: {}", e.getMessage());
         }
     }
 
@@ -181,30 +177,24 @@ final class KitRunCommand implements Callable<Integer> {
         return ACTIONS.stream()
                 .filter(action -> action.word().equalsIgnoreCase(meant))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.USAGE,
-                        Message.of(
-                                "{} cannot be run by hand; the actions are {}",
-                                word,
-                                String.join(" ", new ActionNames()))));
+                .orElseThrow(() -> Exit.USAGE.failure(
+                        "{} cannot be run by hand; the actions are {}", word, String.join(" ", new ActionNames())));
     }
 
     /** Empty on a machine without a node, and if the action needs nothing from a node that does not answer. */
     private Optional<ClusterSnapshot> cluster(KitAction action) {
         try {
-            return Optional.of(ark.node().within(NODE_ANSWERS_WITHIN).bareSnapshot());
+            return Optional.of(ark().node().within(NODE_ANSWERS_WITHIN).bareSnapshot());
         } catch (CommandFailure e) {
             if (e.exit() == Exit.INTERRUPTED || tag != null) {
                 throw e;
             }
             if (action.changes()
-                    && (LocalNode.exists(ark) || !ark.node().socket().equals(Ark.socketOf(Map.of())))) {
-                throw new CommandFailure(
-                        Exit.REFUSED,
-                        Message.of(
-                                "{} was not run: the node does not say what the cluster runs: {}",
-                                action.word(),
-                                e.getMessage()));
+                    && (LocalNode.exists(ark()) || !ark().node().socket().equals(Ark.socketOf(Map.of())))) {
+                throw Exit.REFUSED.failure(
+                        "{} was not run: the node does not say what the cluster runs: {}",
+                        action.word(),
+                        e.getMessage());
             }
             return Optional.empty();
         }
@@ -215,28 +205,26 @@ final class KitRunCommand implements Callable<Integer> {
         if (tag != null) {
             var named = Lookup.resource(snapshot, tag);
             if (!all.contains(named)) {
-                throw new CommandFailure(Exit.USAGE, Message.of("{} has the kit {}, not {}", tag, named.kit(), name));
+                throw Exit.USAGE.failure("{} has the kit {}, not {}", tag, named.kit(), name);
             }
             return Optional.of(named);
         }
         if (parameters.isEmpty() && all.size() > 1) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "several resources have the kit {}: {}. Next: add --resource TAG, or --param NAME=VALUE",
-                            name,
-                            Message.words(all.stream().map(Resource::tag).toList())));
+            throw Exit.USAGE.failure(
+                    "several resources have the kit {}: {}. Next: add --resource TAG, or --param NAME=VALUE",
+                    name,
+                    Message.words(all.stream().map(Resource::tag).toList()));
         }
         return all.stream().filter(_ -> parameters.isEmpty()).findFirst();
     }
 
     private boolean isOfNode(LocalKits.Place place, Resource resource) {
-        return resource.kit().indexOf(':') >= 0 || kits.isUsedByNode(place, ark);
+        return resource.kit().indexOf(':') >= 0 || kits.isUsedByNode(place, ark());
     }
 
     private int onNode(Resource resource, KitAction action) {
-        ark.tell(Message.of("running {} of {} in this node's kit-host", action.word(), resource.tag()));
-        var ran = ark.node().run(new AdminRequest.RunKit(resource.tag(), action.word(), timeout.toMillis()));
+        tell("running {} of {} in this node's kit-host", action.word(), resource.tag());
+        var ran = ark().node().run(new AdminRequest.RunKit(resource.tag(), action.word(), timeout.toMillis()));
         ran.log().forEach(this::show);
         return print(action, resource.tag().value(), ran);
     }
@@ -271,7 +259,7 @@ final class KitRunCommand implements Callable<Integer> {
         var name = trial.kit().descriptor().name();
         var cluster = action.changes() ? cluster(action) : Optional.<ClusterSnapshot>empty();
         cluster.flatMap(snapshot -> ClusterUse.objection(snapshot, name)).ifPresent(why -> {
-            throw new CommandFailure(Exit.REFUSED, Message.of("{} was not run: {}", action.word(), why));
+            throw Exit.REFUSED.failure("{} was not run: {}", action.word(), why);
         });
         var isClusters = cluster.filter(snapshot ->
                         !ClusterUse.resources(snapshot.state(), name).isEmpty())
@@ -287,22 +275,20 @@ final class KitRunCommand implements Callable<Integer> {
             return code;
         }
         if (!isClusters) {
-            ark.tell(Message.of(
+            tell(
                     "What it has started stays, and no guard watches it. To stop it, run the action remove of {} with the same options",
-                    kit));
+                    kit);
             return code;
         }
         printer.close();
         var removed = trial.run(target, KitAction.REMOVE, trial.timeout(KitAction.REMOVE));
         if (removed.outcome() != Outcome.OK) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "remove failed afterwards, so its processes were killed. Undo anything else before the cluster starts {}: {}",
-                            target.tag(),
-                            removed.reason()));
+            throw Exit.FAILED.failure(
+                    "remove failed afterwards, so its processes were killed. Undo anything else before the cluster starts {}: {}",
+                    target.tag(),
+                    removed.reason());
         }
-        ark.tell(Message.of("{} was removed again, because the cluster may start it", target.tag()));
+        tell("{} was removed again, because the cluster may start it", target.tag());
         return code;
     }
 
@@ -334,21 +320,17 @@ final class KitRunCommand implements Callable<Integer> {
     }
 
     private void show(KitLogLine line) {
-        if (ark.format() == Format.TABLE && !KitRunText.isOfCallStack(line)) {
-            ark.console().out().print(KitRunText.line(line, ark.console().page()));
-            ark.console().out().flush();
+        if (ark().format() == Format.TABLE && !KitRunText.isOfCallStack(line)) {
+            ark().console().out().print(KitRunText.line(line, page()));
+            ark().console().out().flush();
         }
     }
 
     private int print(KitAction action, String resource, KitRan ran) {
-        var exit = switch (ran.outcome()) {
-            case "OK", "HEALTHY" -> Exit.OK;
-            case "UNKNOWN", "UNANSWERED", "DRIFTED" -> Exit.DEGRADED;
-            default -> Exit.FAILED;
-        };
+        var exit = Inspections.exit(ran.outcome());
         var tone = exit == Exit.OK ? Tone.GOOD : exit == Exit.DEGRADED ? Tone.WARNING : Tone.BAD;
-        ark.print(
-                () -> KitRunText.result(action.word(), ran, tone, ark.console().page()),
+        print(
+                () -> KitRunText.result(action.word(), ran, tone, page()),
                 () -> Json.document(
                         "ark.kit-run/1",
                         new Ran(

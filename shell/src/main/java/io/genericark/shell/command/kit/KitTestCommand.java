@@ -8,16 +8,14 @@ import io.genericark.authoring.conformance.JUnitXml;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
-import io.genericark.core.Message;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.process.Platform;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Format;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.render.KitTestText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "Tests whether a kit keeps its promises. Starts a kit-host of its own; needs no cluster.",
             "Not a dry run: it restores, kills and removes a resource with these parameters, several times."
         })
-final class KitTestCommand implements Callable<Integer> {
+final class KitTestCommand extends Subcommand implements Callable<Integer> {
     /** For completion. */
     static final class PromiseNames extends TreeSet<String> {
         private static final long serialVersionUID = 1;
@@ -53,8 +51,6 @@ final class KitTestCommand implements Callable<Integer> {
     }
 
     private record Tested(String kit, List<Result> results) {}
-
-    private final Ark ark;
 
     @Parameters(paramLabel = "KIT", completionCandidates = LocalKits.Names.class, description = "kit name or file")
     private String kit = "";
@@ -120,23 +116,17 @@ final class KitTestCommand implements Callable<Integer> {
     @Mixin
     private LocalKits kits = new LocalKits();
 
-    KitTestCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (Platform.isWindows()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "ark kit test is not supported on Windows: it breaks kits with the signals and programs of Linux. Next: ark kit lint {}, and ark kit run",
-                            kit));
+            throw Exit.REFUSED.failure(
+                    "ark kit test is not supported on Windows: it breaks kits with the signals and programs of Linux. Next: ark kit lint {}, and ark kit run",
+                    kit);
         }
-        var place = kits.of(kit, ark);
+        var place = kits.of(kit, ark());
         var results = results(place, chosen());
         write(place.kit(), results);
-        ark.print(
+        print(
                 () -> KitTestText.summary(place.kit(), results),
                 () -> Json.document("ark.kit-test/1", new Tested(place.kit(), results)),
                 () -> results.stream()
@@ -153,12 +143,10 @@ final class KitTestCommand implements Callable<Integer> {
                 .filter(name -> !ContractTests.names().contains(name))
                 .toList();
         if (!unknown.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "there is no promise {}; the promises are {}",
-                            String.join(", ", unknown),
-                            String.join(" ", ContractTests.names())));
+            throw Exit.USAGE.failure(
+                    "there is no promise {}; the promises are {}",
+                    String.join(", ", unknown),
+                    String.join(" ", ContractTests.names()));
         }
         return ContractTests.all().stream()
                 .filter(test -> only.isEmpty() || only.contains(test.name()))
@@ -183,7 +171,7 @@ final class KitTestCommand implements Callable<Integer> {
         } catch (Conformance.Unusable e) {
             throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot start a kit-host: {}", e.getMessage()));
+            throw Exit.FAILED.failure("cannot start a kit-host: {}", e.getMessage());
         }
     }
 
@@ -193,9 +181,9 @@ final class KitTestCommand implements Callable<Integer> {
 
     /** Prints each result as soon as it is known: a whole test may take minutes. */
     private void show(Result result) {
-        if (ark.format() == Format.TABLE) {
-            ark.console().out().print(KitTestText.result(result, ark.console().page()));
-            ark.console().out().flush();
+        if (ark().format() == Format.TABLE) {
+            ark().console().out().print(KitTestText.result(result, page()));
+            ark().console().out().flush();
         }
     }
 
@@ -204,7 +192,7 @@ final class KitTestCommand implements Callable<Integer> {
             try {
                 Files.writeString(junit, JUnitXml.of(name, results));
             } catch (IOException e) {
-                throw new CommandFailure(Exit.FAILED, Message.of("{} cannot be written: {}", junit, e.getMessage()));
+                throw Exit.FAILED.failure("{} cannot be written: {}", junit, e.getMessage());
             }
         }
     }

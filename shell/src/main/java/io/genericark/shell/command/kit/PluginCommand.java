@@ -7,14 +7,15 @@ import io.genericark.admin.AdminRequest.PluginOptions;
 import io.genericark.core.NodeId;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.completion.Completions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.render.PluginText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,14 +27,8 @@ import picocli.CommandLine.Parameters;
             "Lists, installs and upgrades kit jars while services run.",
             "A change is made on this node; with --all-nodes, on all nodes or on none."
         })
-public final class PluginCommand {
+public final class PluginCommand extends Subcommand {
     private record Changed(String text) {}
-
-    private final Ark ark;
-
-    PluginCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     /** Where a change is made, and what it may overlook. */
     static final class Scope {
@@ -58,7 +53,7 @@ public final class PluginCommand {
 
         private PluginOptions options() {
             if (!skipped.isEmpty() && !allNodes) {
-                throw new CommandFailure(Exit.USAGE, "--skip needs --all-nodes");
+                throw Exit.USAGE.failure("--skip needs --all-nodes");
             }
             return optionsOfRollback();
         }
@@ -69,24 +64,11 @@ public final class PluginCommand {
         }
     }
 
-    /** For completion: the ids of plugins; none when the node does not answer. */
-    static final class Ids implements Iterable<String> {
-        private final Ark ark;
-
-        Ids(Ark ark) {
-            this.ark = ark;
-        }
-
+    /** The ids of plugins. */
+    static final class Ids extends Completions {
         @Override
-        public Iterator<String> iterator() {
-            try {
-                return ark.node().plugins().plugins().stream()
-                        .map(Plugin::id)
-                        .distinct()
-                        .iterator();
-            } catch (CommandFailure unreachable) {
-                return List.<String>of().iterator();
-            }
+        protected Stream<String> names(Ark ark) {
+            return ark.node().plugins().plugins().stream().map(Plugin::id).distinct();
         }
     }
 
@@ -94,9 +76,9 @@ public final class PluginCommand {
             name = "list",
             description = "Lists the installed jars and zips, those that came with the program, and their kits.")
     int list() {
-        var plugins = ark.node().plugins();
-        ark.print(
-                () -> PluginText.list(plugins, ark.console().page()),
+        var plugins = ark().node().plugins();
+        print(
+                () -> PluginText.list(plugins, page()),
                 () -> Json.document("ark.plugins/1", plugins),
                 () -> plugins.plugins().stream().map(Plugin::id).distinct().toList());
         return Exit.OK.code();
@@ -141,8 +123,8 @@ public final class PluginCommand {
     }
 
     private int change(PluginChange change, String subject, PluginOptions options) {
-        var done = ark.node().changePlugin(new ChangePlugin(change, subject), options);
-        ark.print(
+        var done = ark().node().changePlugin(new ChangePlugin(change, subject), options);
+        print(
                 () -> done.text() + "\n",
                 () -> Json.document("ark.plugin-change/1", new Changed(done.text())),
                 () -> List.of(subject));

@@ -4,7 +4,6 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.AddNode;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.core.state.NodeRole;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.view.NodeChangeView;
@@ -52,7 +51,7 @@ final class NodeAddCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var role = witness ? NodeRole.WITNESS : NodeRole.VOTER;
-        return new CommandSubmitter(ark())
+        return submitter()
                 .service(
                         new AddNode(node, role, new NodeAddress(consensus, paths), new TreeMap<>(), null),
                         wait,

@@ -1,6 +1,5 @@
 package io.genericark.shell.command.node;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
@@ -10,7 +9,6 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.dryrun.Simulations;
 import io.genericark.shell.render.PlanText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
@@ -31,21 +29,21 @@ final class NodeFenceCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         requirePossible(snapshot);
         if (!yes) {
             var steps = Simulations.lose(snapshot, node);
-            ark().tell(PlanText.of(steps, ark().console().page()).stripTrailing());
-            var refused = new Plans(ark()).ask(ark().say(Message.of("Power {} off?", node)));
+            tell(PlanText.of(steps, page()).stripTrailing());
+            var refused = plans().ask(say("Power {} off?", node));
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
         ark().node().fence(node);
-        ark().print(
-                        () -> ark().say(Message.of("{} is off. It stays off until somebody starts it", node)) + "\n",
-                        () -> Json.document("ark.fenced/1", snapshot, "fenced", node),
-                        () -> List.of(node.value()));
+        print(
+                () -> say("{} is off. It stays off until somebody starts it", node) + "\n",
+                () -> Json.document("ark.fenced/1", snapshot, "fenced", node),
+                () -> List.of(node.value()));
         return Exit.OK.code();
     }
 
@@ -53,17 +51,14 @@ final class NodeFenceCommand extends Subcommand implements Callable<Integer> {
         Lookup.node(snapshot, node);
         Plans.requireQuorum(snapshot);
         if (snapshot.state().fencing() == null) {
-            throw new CommandFailure(Exit.REFUSED, "the cluster has no fencing kit. Next: ark cluster set fencing KIT");
+            throw Exit.REFUSED.failure("the cluster has no fencing kit. Next: ark cluster set fencing KIT");
         }
         if (node.equals(snapshot.report().node())) {
-            throw new CommandFailure(
-                    Exit.REFUSED, Message.of("{} cannot fence itself. Next: run this on another node", node));
+            throw Exit.REFUSED.failure("{} cannot fence itself. Next: run this on another node", node);
         }
         if (snapshot.isHeard(node) && snapshot.reached() <= snapshot.state().majority()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "without {} the cluster would lose quorum and stop all services. Next: ark quorum", node));
+            throw Exit.REFUSED.failure(
+                    "without {} the cluster would lose quorum and stop all services. Next: ark quorum", node);
         }
     }
 }

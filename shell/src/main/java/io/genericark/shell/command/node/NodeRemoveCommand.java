@@ -35,15 +35,15 @@ final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var command = new RemoveNode(node);
-        var now = ark().node().snapshot();
+        var now = snapshot();
         if (!yes) {
             Plans.requirePossible(now, List.of(command));
         }
-        new Plans(ark()).requireHarmless(now, List.of(command));
+        plans().requireHarmless(now, List.of(command));
         new VipMoves(ark()).checkLeaving(now, node, Plans.afterMoves(now, command));
         var question = "The resources on " + node + " move to other nodes, and ark stops there. Remove " + node + "?";
         if (!yes && !ark().console().confirms(question)) {
-            ark().tell("nothing was done");
+            tell("nothing was done");
             return Exit.FAILED.code();
         }
         return CommandSubmitter.afterReview(ark())

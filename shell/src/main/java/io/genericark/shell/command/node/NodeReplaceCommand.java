@@ -1,6 +1,5 @@
 package io.genericark.shell.command.node;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.AddNode;
@@ -62,13 +61,13 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var leaving = Lookup.node(snapshot, old);
         var address = new NodeAddress(consensus, paths);
         var replace = new AddNode(node, leaving.role(), address, new TreeMap<>(), old);
         var inheritance = Inheritance.of(snapshot.state(), old, node);
         if (inheritance.isEmpty() || node.equals(old)) {
-            return new CommandSubmitter(ark()).service(replace, wait, later -> NodeChangeView.added(later, node));
+            return submitter().service(replace, wait, later -> NodeChangeView.added(later, node));
         }
         Plans.requirePossible(snapshot, List.of(replace));
         if (!wait.waits()) {
@@ -80,8 +79,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             return finish(replace, inheritance);
         }
         if (isMember && !yes) {
-            var refused = new Plans(ark())
-                    .ask(ark().say(Message.of("{} is a node of the cluster already. Let it replace {}?", node, old)));
+            var refused = plans().ask(say("{} is a node of the cluster already. Let it replace {}?", node, old));
             if (refused.isPresent()) {
                 return refused.get().code();
             }
@@ -93,7 +91,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     /** The cluster exchanges the nodes by itself, and nothing is inherited. */
     private int withoutWaiting(ClusterSnapshot snapshot, AddNode replace, Inheritance inheritance)
             throws InterruptedException {
-        new Plans(ark()).requireHarmless(snapshot, List.of(replace));
+        plans().requireHarmless(snapshot, List.of(replace));
         // the new node inherits nothing, so the services move as if the old one went into standby
         new VipMoves(ark())
                 .checkLeaving(snapshot, old, Plans.afterMoves(snapshot, new Command.SetMode(old, NodeMode.STANDBY)));
@@ -106,17 +104,16 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     private void prepare(AddNode add, Inheritance inheritance) throws InterruptedException {
         var isReady = false;
         try {
-            new CommandSubmitter(ark()).quietly(add, wait, later -> NodeChangeView.ready(later, node));
+            submitter().quietly(add, wait, later -> NodeChangeView.ready(later, node));
             inherit(inheritance);
-            var now = ark().node().snapshot();
+            var now = snapshot();
             var remove = new RemoveNode(old);
-            new Plans(ark()).requireHarmless(now, List.of(remove));
+            plans().requireHarmless(now, List.of(remove));
             new VipMoves(ark()).checkLeaving(now, old, Plans.afterMoves(now, remove));
             isReady = true;
         } finally {
             if (!isReady) {
-                ark().tell(Message.of(
-                        "{} stays in the cluster for now. To finish replacing it, repeat the command", old));
+                tell("{} stays in the cluster for now. To finish replacing it, repeat the command", old);
             }
         }
     }
@@ -142,8 +139,8 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
 
     /** Returns when this node has applied the commands. */
     private void inherit(Inheritance inheritance) throws InterruptedException {
-        var submitter = new CommandSubmitter(ark());
-        var commands = inheritance.commands(ark().node().snapshot().state());
+        var submitter = submitter();
+        var commands = inheritance.commands(snapshot().state());
         if (!commands.isEmpty()) {
             commands.subList(0, commands.size() - 1).forEach(submitter::quietly);
             submitter.quietly(commands.getLast(), wait, later -> new Progress.Done("done"));
@@ -151,7 +148,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
     }
 
     private void tellRest(Inheritance inheritance) {
-        ark().tell(Message.of("Next, when {} has replaced {}:\n{}", node, old, inheritance.text()));
+        tell("Next, when {} has replaced {}:\n{}", node, old, inheritance.text());
     }
 
     /** Such values describe the old machine. */
@@ -159,13 +156,13 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
         snapshot.state().resources().forEach((tag, resource) -> {
             var own = resource.nodeParameters().get(old);
             if (own != null && !own.isEmpty() && !resource.nodeParameters().containsKey(node)) {
-                ark().tell(Message.of(
+                tell(
                         "note: {} does not inherit the parameters of {} for {}. Next: ark resource set {} {}/NAME=VALUE",
                         node,
                         tag,
                         old,
                         tag,
-                        node));
+                        node);
             }
         });
     }

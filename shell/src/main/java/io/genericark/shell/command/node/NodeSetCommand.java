@@ -1,14 +1,11 @@
 package io.genericark.shell.command.node;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.SetAddress;
 import io.genericark.core.command.Command.SetSite;
 import io.genericark.core.state.NodeAddress;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.Optional;
@@ -53,16 +50,14 @@ final class NodeSetCommand extends Subcommand implements Callable<Integer> {
             } else if (word.startsWith(SITE)) {
                 site = Optional.of(word.substring(SITE.length()));
             } else {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of(
-                                "there is no setting '{}' of a node; nothing was changed. Next: ark node set {}"
-                                        + " address=ADDRESS, or site=NAME",
-                                word,
-                                node));
+                throw Exit.USAGE.failure(
+                        "there is no setting '{}' of a node; nothing was changed. Next: ark node set {}"
+                                + " address=ADDRESS, or site=NAME",
+                        word,
+                        node);
             }
         }
-        var submitter = new CommandSubmitter(ark());
+        var submitter = submitter();
         var movesNowhere = paths.isEmpty() && consensus.isEmpty();
         var exit = movesNowhere && site.isPresent()
                 ? Exit.OK.code()

@@ -6,9 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command.AcceptData;
 import io.genericark.core.command.Command.OutdateData;
 import io.genericark.core.command.Command.RebuildCopy;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
-import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
@@ -29,16 +27,15 @@ public final class DataCommand extends Subcommand implements Callable<Integer> {
 
     @Command(name = "status", description = "Shows the state of each copy. Exit code 3 if one is not current.")
     int status() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var copies = DataView.of(snapshot.state());
         var behind = copies.stream().filter(copy -> !copy.current()).toList();
-        ark().print(
-                        () -> ark().banner(snapshot)
-                                + DataText.of(copies, snapshot, ark().console().page()),
-                        () -> Json.document("ark.data/1", snapshot, "copies", copies),
-                        () -> behind.stream()
-                                .map(copy -> copy.tag() + " " + copy.node())
-                                .toList());
+        print(
+                () -> banner(snapshot) + DataText.of(copies, snapshot, page()),
+                () -> Json.document("ark.data/1", snapshot, "copies", copies),
+                () -> behind.stream()
+                        .map(copy -> copy.tag() + " " + copy.node())
+                        .toList());
         return (behind.isEmpty() && snapshot.hasQuorum() ? Exit.OK : Exit.DEGRADED).code();
     }
 
@@ -50,12 +47,12 @@ public final class DataCommand extends Subcommand implements Callable<Integer> {
             @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var election = snapshot.state().replicationOf(tag).election();
         var command = new AcceptData(
                 tag, node, election == null ? snapshot.state().dataOf(tag).version() : election.id());
         var question = Message.of("The writes that the copy of {} on {} lacks will be lost. Use it?", tag, node);
-        return new Plans(ark()).vouched(snapshot, command, yes, ark().say(question));
+        return plans().vouched(snapshot, command, yes, say(question));
     }
 
     @Command(
@@ -67,7 +64,7 @@ public final class DataCommand extends Subcommand implements Callable<Integer> {
             @Option(names = "--yes", description = "do not ask") boolean yes) {
         var question = Message.of(
                 "The copy of {} on {} will be replaced, and cannot take over until then. Replace it?", tag, node);
-        return new Plans(ark()).vouched(ark().node().snapshot(), new RebuildCopy(tag, node), yes, ark().say(question));
+        return plans().vouched(snapshot(), new RebuildCopy(tag, node), yes, say(question));
     }
 
     @Command(
@@ -75,7 +72,6 @@ public final class DataCommand extends Subcommand implements Callable<Integer> {
             description = "For the handlers of replicated storage: marks the copies on all other nodes as outdated."
                     + " Only after exit code 0 may this node write alone.")
     int outdate(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark())
-                .now(new OutdateData(tag, ark().node().snapshot().report().node()));
+        return submitter().now(new OutdateData(tag, snapshot().report().node()));
     }
 }

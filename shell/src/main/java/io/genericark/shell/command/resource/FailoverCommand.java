@@ -3,7 +3,6 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.AnswerFailover;
 import io.genericark.core.placement.FailoverAnswer;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
@@ -20,7 +19,7 @@ public final class FailoverCommand extends Subcommand {
     @Command(name = "approve", description = "Lets the hierarchy of a resource fail over to the best node.")
     int approve(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag, @Mixin WaitOptions wait)
             throws InterruptedException {
-        return new CommandSubmitter(ark())
+        return submitter()
                 .service(
                         new AnswerFailover(tag, FailoverAnswer.APPROVE),
                         wait,
@@ -31,6 +30,6 @@ public final class FailoverCommand extends Subcommand {
             name = "reject",
             description = "Keeps it out of service until its own node can take it again, or until you restore it.")
     int reject(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark()).now(new AnswerFailover(tag, FailoverAnswer.REJECT));
+        return submitter().now(new AnswerFailover(tag, FailoverAnswer.REJECT));
     }
 }

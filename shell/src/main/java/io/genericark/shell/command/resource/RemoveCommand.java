@@ -2,9 +2,7 @@ package io.genericark.shell.command.resource;
 
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Remove;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
-import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
@@ -36,11 +34,11 @@ public sealed class RemoveCommand extends Subcommand implements Callable<Integer
     public Integer call() throws InterruptedException {
         var command = new Remove(tag);
         if (!yes) {
-            var refused = new Plans(ark()).confirm(ark().node().snapshot(), command);
+            var refused = plans().confirm(snapshot(), command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
-        return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
+        return submitter().service(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
     }
 }

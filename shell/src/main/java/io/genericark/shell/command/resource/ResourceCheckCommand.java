@@ -1,8 +1,6 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.admin.AdminReply.Inspected;
 import io.genericark.admin.AdminRequest.Inspection;
-import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Lookup;
@@ -10,7 +8,6 @@ import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.status.CheckedNode;
-import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,35 +28,27 @@ final class ResourceCheckCommand extends Subcommand implements Callable<Integer>
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var on = node.in(snapshot);
         Lookup.resource(snapshot, tag);
         var owner = snapshot.state().placementOf(tag).owner();
         if (owner == null) {
-            ark().tell(Message.of("note: {} is out of service", tag));
+            tell("note: {} is out of service", tag);
         } else if (!on.equals(owner)) {
-            ark().tell(Message.of(
+            tell(
                     "note: checking on {}, but {} is on {}. To check it there: ark resource check {} --node {}",
                     on,
                     tag,
                     owner,
                     tag,
-                    owner));
+                    owner);
         }
         var seen = node.inspect(ark(), snapshot, tag, deep ? Inspection.DEEP_CHECK : Inspection.QUICK_CHECK);
         var language = ark().console().language();
-        ark().print(
-                        () -> language.text("{} on {}", tag, on) + ": " + Inspections.text(seen, language),
-                        () -> Inspections.document(snapshot, on, seen),
-                        () -> List.of(seen.outcome()));
-        return exit(seen).code();
-    }
-
-    private static Exit exit(Inspected seen) {
-        return switch (seen.outcome()) {
-            case "HEALTHY" -> Exit.OK;
-            case "UNKNOWN", "UNANSWERED", "DRIFTED" -> Exit.DEGRADED;
-            default -> Exit.FAILED;
-        };
+        print(
+                () -> language.text("{} on {}", tag, on) + ": " + Inspections.text(seen, language),
+                () -> Inspections.document(snapshot, on, seen),
+                () -> List.of(seen.outcome()));
+        return Inspections.exit(seen.outcome()).code();
     }
 }

@@ -6,7 +6,6 @@ import io.genericark.core.command.Command.DeleteResource;
 import io.genericark.core.command.Command.SetMonitoring;
 import io.genericark.core.command.Command.Undepend;
 import io.genericark.core.resource.Monitoring;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.OnOff;
@@ -39,19 +38,19 @@ public final class ResourceCommand extends Subcommand {
     int undepend(
             @Parameters(paramLabel = "PARENT", completionCandidates = TagNames.class) Tag parent,
             @Parameters(paramLabel = "CHILD", completionCandidates = TagNames.class) Tag child) {
-        return new CommandSubmitter(ark()).now(new Undepend(parent, child));
+        return submitter().now(new Undepend(parent, child));
     }
 
     @Command(name = "delete", description = "Deletes a resource. It must be out of service and have no dependencies.")
     int delete(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark()).now(new DeleteResource(tag));
+        return submitter().now(new DeleteResource(tag));
     }
 
     @Command(
             name = "clear",
             description = "Clears recorded failures of a hierarchy, so that those nodes are tried again at once.")
     int clear(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        return new CommandSubmitter(ark()).now(new ClearFailures(tag));
+        return submitter().now(new ClearFailures(tag));
     }
 
     @Command(
@@ -62,7 +61,7 @@ public final class ResourceCommand extends Subcommand {
     int maintenance(
             @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag,
             @Parameters(paramLabel = "on|off") OnOff onOff) {
-        return new CommandSubmitter(ark())
+        return submitter()
                 .now(new SetMonitoring(
                         tag,
                         switch (onOff) {

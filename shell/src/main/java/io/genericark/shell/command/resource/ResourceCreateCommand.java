@@ -15,7 +15,6 @@ import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.shell.command.cluster.DefinitionFile;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.NodeParameters;
@@ -29,7 +28,6 @@ import io.genericark.shell.command.syntax.Durations;
 import io.genericark.shell.command.syntax.Extensions;
 import io.genericark.shell.command.syntax.PolicyHelp;
 import io.genericark.shell.command.syntax.PolicyTable;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.KitRow;
 import io.genericark.text.WrittenCommand;
@@ -127,7 +125,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         var missing = givenTag == null && givenKit == null
                 ? Message.of("{} are missing", "TAG and --kit KIT")
                 : Message.of("{} is missing", givenTag == null ? "TAG" : "--kit KIT");
-        throw new CommandFailure(Exit.USAGE, Message.of("{}\n{}", missing, Message.of("Next: {}", SYNOPSIS)));
+        throw Exit.USAGE.failure("{}\n{}", missing, Message.of("Next: {}", SYNOPSIS));
     }
 
     /** Runs the very commands that it prints. */
@@ -136,16 +134,16 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         for (var done = 0; done < commands.size(); done++) {
             var code = line.execute(commands.get(done).toArray(String[]::new));
             if (code != Exit.OK.code()) {
-                ark().tell(written("These commands have not succeeded yet:", commands.subList(done, commands.size())));
+                tell(written("These commands have not succeeded yet:", commands.subList(done, commands.size())));
                 return code;
             }
         }
-        ark().tell(written("The same without questions:", commands));
+        tell(written("The same without questions:", commands));
         return Exit.OK.code();
     }
 
     private String written(String heading, List<List<String>> commands) {
-        return "\n" + ark().say(Message.of(heading))
+        return "\n" + say(Message.of(heading))
                 + commands.stream()
                         .map(words -> "\n  ark " + new WrittenCommand(words.toArray(String[]::new)))
                         .collect(Collectors.joining());
@@ -171,40 +169,40 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
                 PolicyTable.RESOURCE.change(policyOf(found), policy),
                 io.genericark.core.resource.DesiredState.OUT_OF_SERVICE,
                 io.genericark.core.resource.Monitoring.ON);
-        var exit = new CommandSubmitter(ark()).now(new CreateResource(resource));
+        var exit = submitter().now(new CreateResource(resource));
         if (!replication.equals(ReplicationPolicy.OFF)) {
-            new CommandSubmitter(ark()).quietly(new SetReplication(tag, replication));
+            submitter().quietly(new SetReplication(tag, replication));
         }
         if (!failover.equals(FailoverPolicy.DEFAULT)) {
-            new CommandSubmitter(ark()).quietly(new SetFailover(tag, failover));
+            submitter().quietly(new SetFailover(tag, failover));
         }
         if (!colocation.equals(Colocation.ANY)) {
-            new CommandSubmitter(ark()).quietly(new SetColocation(tag, colocation));
+            submitter().quietly(new SetColocation(tag, colocation));
         }
         warnWhereMissing(resource, found);
         kits.warnings().stream()
                 .filter(warning -> warning.source().equals(found.source()))
-                .forEach(warning -> ark().tell(Message.of("warning: {}", warning.sentence())));
+                .forEach(warning -> tell("warning: {}", warning.sentence()));
         tellLongRelease(resource);
-        PasswordHints.of(tag, parameters).forEach(ark()::tell);
+        PasswordHints.of(tag, parameters).forEach(this::tell);
         return exit;
     }
 
     private void tellLongRelease(Resource resource) {
         var millis = resource.policy().releaseMillis();
         if (millis > 0 && !policy.containsKey("release")) {
-            ark().tell(Message.of(
+            tell(
                     "note: with this kit a release of {} may take {}, and after a failover the next node waits"
                             + " for it. To change that: ark resource set {} --policy release=TIME",
                     resource.tag(),
                     Durations.text(millis),
-                    resource.tag()));
+                    resource.tag());
         }
     }
 
     /** The kit may be installed there later; until then the resource cannot run there. */
     private void warnWhereMissing(Resource resource, AdminReply.Kit kit) {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var row = KitRow.of(snapshot, KitCompatibility.bare(resource.kit()));
         var known = snapshot.state().resources().getOrDefault(resource.tag(), resource);
         var missing = row.places().stream()
@@ -213,14 +211,14 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
                 .filter(n -> known.priorities().containsKey(new NodeId(n)))
                 .toList();
         if (!missing.isEmpty() && resource.kit().indexOf(':') < 0) {
-            ark().tell(Message.of(
+            tell(
                     "warning: kit {} is not installed on {}, so {} cannot run there. Next: {}",
                     row.kit(),
                     String.join(" ", missing),
                     resource.tag(),
                     LocalKits.isArchive(Path.of(kit.source()))
                             ? "ark plugin install FILE --all-nodes"
-                            : "ark kit push " + row.kit()));
+                            : "ark kit push " + row.kit());
         }
     }
 

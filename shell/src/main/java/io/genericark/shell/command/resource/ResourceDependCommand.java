@@ -6,7 +6,6 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Dependency;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
@@ -44,27 +43,27 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
     @Override
     public Integer call() throws InterruptedException {
         var depend = new Command.Depend(parent, child);
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var owner = snapshot.state().placementOf(parent).owner();
         var needs = new Dependency(parent, child);
         if (owner != null && ChildStart.isNeeded(snapshot.state(), needs)) {
-            new CommandSubmitter(ark()).requirePermitted(List.of(depend));
+            submitter().requirePermitted(List.of(depend));
             Plans.requirePossible(snapshot, List.of(depend));
             if (wait.waits() && ChildStart.command(snapshot.state(), needs).isPresent()) {
                 startChild(snapshot, owner);
             } else if (!yes) {
-                ark().tell(Message.of("{} starts on {}. If that fails, {} stops there, too", child, owner, parent));
-                var refused = new Plans(ark()).ask("Continue?");
+                tell("{} starts on {}. If that fails, {} stops there, too", child, owner, parent);
+                var refused = plans().ask("Continue?");
                 if (refused.isPresent()) {
                     return refused.get().code();
                 }
             }
         }
-        return new CommandSubmitter(ark()).now(depend);
+        return submitter().now(depend);
     }
 
     private void startChild(ClusterSnapshot before, NodeId owner) throws InterruptedException {
-        var submitter = new CommandSubmitter(ark());
+        var submitter = submitter();
         try {
             submitter.quietly(new Command.Restore(child, owner), wait, now -> started(now, owner));
         } catch (CommandFailure e) {
@@ -82,7 +81,7 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
                             child,
                             child));
         } catch (InterruptedException e) {
-            ark().tell(Message.of("{} does not need {} yet. Next: repeat the command", parent, child));
+            tell("{} does not need {} yet. Next: repeat the command", parent, child);
             throw e;
         }
     }

@@ -6,11 +6,10 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.Extend;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.ExtensionNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.Extensions;
@@ -29,8 +28,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Lets a resource run on another node, with its whole hierarchy: what needs it, and what it needs. Priority"
                         + " 1 is tried first.")
-final class ResourceExtendCommand implements Callable<Integer> {
-    private final Ark ark;
+final class ResourceExtendCommand extends Subcommand implements Callable<Integer> {
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
@@ -41,13 +39,9 @@ final class ResourceExtendCommand implements Callable<Integer> {
     @Option(names = "--only", description = "extend only TAG, not the rest of its hierarchy")
     private boolean only;
 
-    ResourceExtendCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var resource = Lookup.resource(snapshot, tag);
         var commands = new ArrayList<Command>();
         Extensions.parse(extensions).forEach((node, priority) -> {
@@ -57,7 +51,7 @@ final class ResourceExtendCommand implements Callable<Integer> {
             commands.add(new Extend(resource.tag(), node, priority));
         });
         Plans.requirePossible(snapshot, commands);
-        commands.forEach(new CommandSubmitter(ark)::now);
+        commands.forEach(submitter()::now);
         return Exit.OK.code();
     }
 

@@ -12,13 +12,12 @@ import picocli.CommandLine.Command;
 final class ResourceListCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var status = StatusView.of(snapshot.withChecks(ark().node().checksElsewhere(snapshot)));
-        ark().print(
-                        () -> ark().banner(snapshot)
-                                + new StatusText(status, ark().console().page()).resources(),
-                        () -> Json.document("ark.resources/1", snapshot, "resources", status.resources()),
-                        () -> status.resources().stream().map(ResourceRow::tag).toList());
+        print(
+                () -> banner(snapshot) + new StatusText(status, page()).resources(),
+                () -> Json.document("ark.resources/1", snapshot, "resources", status.resources()),
+                () -> status.resources().stream().map(ResourceRow::tag).toList());
         return 0;
     }
 }

@@ -23,16 +23,14 @@ final class ResourcePlanCommand extends Subcommand implements Callable<Integer> 
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var on = node.in(snapshot);
         var seen = node.inspect(ark(), snapshot, tag, Inspection.PLAN, "plan");
-        ark().print(
-                        () -> tag + " on " + on + ": " + Inspections.text(seen)
-                                + (seen.outcome().equals("OK") && seen.lines().isEmpty()
-                                        ? "nothing would change\n"
-                                        : ""),
-                        () -> Inspections.document(snapshot, on, seen),
-                        seen::lines);
+        print(
+                () -> tag + " on " + on + ": " + Inspections.text(seen)
+                        + (seen.outcome().equals("OK") && seen.lines().isEmpty() ? "nothing would change\n" : ""),
+                () -> Inspections.document(snapshot, on, seen),
+                seen::lines);
         if (!seen.outcome().equals("OK")) {
             return Exit.FAILED.code();
         }

@@ -26,15 +26,14 @@ final class ResourcePreflightCommand extends Subcommand implements Callable<Inte
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var on = node.in(snapshot);
         var seen = node.inspect(ark(), snapshot, tag, Inspection.PREFLIGHT, "run a preflight");
-        ark().print(
-                        () -> tag + " on " + on + ": " + Inspections.textOfPreflight(seen)
-                                + FindingsText.of(
-                                        seen.findings(), ark().console().page()),
-                        () -> Inspections.document(snapshot, on, seen),
-                        () -> List.of(seen.outcome()));
+        print(
+                () -> tag + " on " + on + ": " + Inspections.textOfPreflight(seen)
+                        + FindingsText.of(seen.findings(), page()),
+                () -> Inspections.document(snapshot, on, seen),
+                () -> List.of(seen.outcome()));
         return Inspections.exit(seen.outcome(), seen.findings()).code();
     }
 }

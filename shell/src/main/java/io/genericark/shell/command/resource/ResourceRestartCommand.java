@@ -1,17 +1,14 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Restart;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.TagNames;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.Progress;
 import java.util.concurrent.Callable;
@@ -34,22 +31,21 @@ final class ResourceRestartCommand extends Subcommand implements Callable<Intege
     /** One command, so that no interruption can leave the service stopped. */
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
         if (!Lookup.resource(snapshot, tag).wanted()) {
-            throw new CommandFailure(
-                    Exit.REFUSED, Message.of("{} is not in service; start it: ark restore {}", tag, tag));
+            throw Exit.REFUSED.failure("{} is not in service; start it: ark restore {}", tag, tag);
         }
         var command = new Restart(tag);
         if (!yes) {
-            var refused = new Plans(ark()).confirm(snapshot, command);
+            var refused = plans().confirm(snapshot, command);
             if (refused.isPresent()) {
                 return refused.get().code();
             }
         }
         var owner = snapshot.state().placementOf(tag).owner();
         var services = Hierarchies.wantedRoots(snapshot.state(), Hierarchies.of(snapshot.state(), tag));
-        return new CommandSubmitter(ark())
+        return submitter()
                 .service(
                         command,
                         wait,

@@ -3,8 +3,6 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
-import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
@@ -12,13 +10,13 @@ import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.command.completion.PolicyNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.PolicyHelp;
 import io.genericark.shell.command.syntax.PolicyTable;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
@@ -27,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,8 +37,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Changes parameters and policies of a resource. Policies take effect at once, parameters at the next"
                         + " restore: a running resource keeps the old ones until then.")
-final class ResourceSetCommand implements Callable<Integer> {
-    private final Ark ark;
+final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
@@ -80,10 +76,6 @@ final class ResourceSetCommand implements Callable<Integer> {
     @Mixin
     private WaitOptions wait = new WaitOptions();
 
-    ResourceSetCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Spec
     void describePolicies(CommandSpec spec) {
         spec.resourceBundle(new PolicyHelp());
@@ -94,9 +86,9 @@ final class ResourceSetCommand implements Callable<Integer> {
         parameters = new LinkedHashMap<>(parameters);
         parameters.putAll(named);
         if (parameters.isEmpty() && policy.isEmpty() && !now) {
-            throw new CommandFailure(Exit.USAGE, "nothing to set: give NAME=VALUE or --policy NAME=VALUE");
+            throw Exit.USAGE.failure("nothing to set: give NAME=VALUE or --policy NAME=VALUE");
         }
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var amendments = amendments(Lookup.resource(snapshot, tag));
         var changes =
                 amendments.stream().map(amendment -> amendment.of(snapshot)).toList();
@@ -105,7 +97,7 @@ final class ResourceSetCommand implements Callable<Integer> {
         if (refused.isPresent()) {
             return refused.get().code();
         }
-        var submitter = new CommandSubmitter(ark);
+        var submitter = submitter();
         for (var amendment : amendments) {
             if (restart) {
                 submitter.quietly(amendment);
@@ -113,7 +105,7 @@ final class ResourceSetCommand implements Callable<Integer> {
                 submitter.now(amendment);
             }
         }
-        PasswordHints.of(tag, parameters).forEach(ark::tell);
+        PasswordHints.of(tag, parameters).forEach(this::tell);
         if (restart) {
             var owner = snapshot.state().placementOf(tag).owner();
             return submitter.service(new Command.Restart(tag), wait, l -> Progress.toService(l, tag, owner));
@@ -127,12 +119,7 @@ final class ResourceSetCommand implements Callable<Integer> {
         var changes = new ArrayList<Amendment>();
         if (!parameters.isEmpty()) {
             var given = NodeParameters.split(parameters);
-            var named = new TreeSet<>(given.everywhere().keySet());
-            given.byNode().values().forEach(own -> named.addAll(own.keySet()));
-            var kit = KitCheck.find(ark.node().kitsToUse(resource.kit()), resource.kit());
-            KitCheck.known(kit, named);
-            KitCheck.readable(kit, given.everywhere());
-            given.byNode().values().forEach(own -> KitCheck.readable(kit, own));
+            KitCheck.valid(KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit()), given);
             if (!given.everywhere().isEmpty()) {
                 changes.add(_ -> new Command.SetParameters(tag, given.everywhere()));
             }
@@ -143,7 +130,7 @@ final class ResourceSetCommand implements Callable<Integer> {
         var colocation = PolicyTable.COLOCATION.takeFrom(others);
         var replication = PolicyTable.REPLICATION.takeFrom(others);
         if (!replication.isEmpty()) {
-            var kit = KitCheck.find(ark.node().kitsToUse(resource.kit()), resource.kit());
+            var kit = KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit());
             changes.add(seen -> {
                 var next = PolicyTable.REPLICATION.change(
                         seen.state().replicationOf(tag).policy(), replication);
@@ -187,6 +174,6 @@ final class ResourceSetCommand implements Callable<Integer> {
             Plans.steps(snapshot, all);
             return Optional.empty();
         }
-        return new Plans(ark).confirm(snapshot, all);
+        return plans().confirm(snapshot, all);
     }
 }

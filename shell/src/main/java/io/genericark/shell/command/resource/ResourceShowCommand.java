@@ -1,7 +1,6 @@
 package io.genericark.shell.command.resource;
 
 import io.genericark.admin.AdminReply.Parameter;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Colocation;
@@ -10,10 +9,10 @@ import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.ResourceText;
 import io.genericark.shell.session.CommandFailure;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "show", description = "Shows everything the cluster knows about a resource.")
-final class ResourceShowCommand implements Callable<Integer> {
+final class ResourceShowCommand extends Subcommand implements Callable<Integer> {
     /**
      * The resource with its surroundings.
      *
@@ -44,26 +43,15 @@ final class ResourceShowCommand implements Callable<Integer> {
             Colocation colocation,
             ReplicationPolicy replication) {}
 
-    private final Ark ark;
-
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
-    ResourceShowCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var resource = Lookup.resource(snapshot, tag);
-        ark.print(
-                () -> ark.banner(snapshot)
-                        + ResourceText.of(
-                                snapshot,
-                                resource,
-                                parameters(resource.kit()),
-                                ark.console().page()),
+        print(
+                () -> banner(snapshot) + ResourceText.of(snapshot, resource, parameters(resource.kit()), page()),
                 () -> Json.document("ark.resource/1", snapshot, "resource", shown(snapshot, resource)),
                 () -> List.of(tag.value()));
         return 0;
@@ -72,7 +60,7 @@ final class ResourceShowCommand implements Callable<Integer> {
     /** None if this node lacks the kit. */
     private List<Parameter> parameters(String kit) {
         try {
-            return ark.node().kitsFor(kit).kits().stream()
+            return ark().node().kitsFor(kit).kits().stream()
                     .filter(each -> each.name().equals(kit))
                     .flatMap(each -> each.parameters().stream())
                     .toList();
@@ -80,7 +68,7 @@ final class ResourceShowCommand implements Callable<Integer> {
             if (e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            ark.tell(Message.of("note: the defaults of kit {} are not shown: {}", kit, e.message()));
+            tell("note: the defaults of kit {} are not shown: {}", kit, e.message());
             return List.of();
         }
     }

@@ -23,13 +23,12 @@ final class ResourceTreeCommand extends Subcommand implements Callable<Integer> 
 
     @Override
     public Integer call() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var rows = rows(snapshot);
-        ark().print(
-                        () -> ark().banner(snapshot)
-                                + TreeText.of(rows, ark().console().page()),
-                        () -> Json.document("ark.resources/1", snapshot, "resources", rows),
-                        () -> rows.stream().map(ResourceRow::tag).toList());
+        print(
+                () -> banner(snapshot) + TreeText.of(rows, page()),
+                () -> Json.document("ark.resources/1", snapshot, "resources", rows),
+                () -> rows.stream().map(ResourceRow::tag).toList());
         return 0;
     }
 

@@ -5,11 +5,10 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.Unextend;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.session.Exit;
@@ -23,8 +22,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "unextend",
         description = "Removes a node from those where a resource may run, and so its whole hierarchy.")
-final class ResourceUnextendCommand implements Callable<Integer> {
-    private final Ark ark;
+final class ResourceUnextendCommand extends Subcommand implements Callable<Integer> {
 
     @Parameters(index = "0", paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
@@ -35,17 +33,13 @@ final class ResourceUnextendCommand implements Callable<Integer> {
     @Option(names = "--hierarchy", description = "remove it from every resource of the hierarchy")
     private boolean hierarchy;
 
-    ResourceUnextendCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var submitter = new CommandSubmitter(ark);
+        var submitter = submitter();
         if (!hierarchy) {
             return submitter.now(new Unextend(tag, node));
         }
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var commands = members(snapshot);
         if (commands.isEmpty()) {
             return submitter.unchanged("nothing of the hierarchy of " + tag + " is extended to " + node);

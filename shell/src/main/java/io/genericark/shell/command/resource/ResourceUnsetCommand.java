@@ -4,7 +4,6 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.UnsetParameters;
 import io.genericark.core.resource.Resource;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
@@ -38,13 +37,13 @@ final class ResourceUnsetCommand extends Subcommand implements Callable<Integer>
 
     @Override
     public Integer call() {
-        var resource = Lookup.resource(ark().node().snapshot(), tag);
+        var resource = Lookup.resource(snapshot(), tag);
         var written = new TreeMap<String, String>();
         names.forEach(name -> written.put(name, ""));
         var removed = NodeParameters.split(written);
         KitCheck.optional(
                 KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit()), remaining(resource, removed));
-        var submitter = new CommandSubmitter(ark());
+        var submitter = submitter();
         if (!removed.everywhere().isEmpty()) {
             submitter.now(new UnsetParameters(
                     tag, null, new TreeSet<>(removed.everywhere().keySet())));

@@ -18,7 +18,6 @@ import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.render.KitText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;
@@ -100,7 +99,7 @@ final class ResourceWizard {
             if (found.isPresent()) {
                 return found.get();
             }
-            ark.tell(KitText.list(kits, ark.console().page()).stripTrailing());
+            ark.tell(KitText.list(kits, ark.page()).stripTrailing());
         }
     }
 
@@ -128,7 +127,7 @@ final class ResourceWizard {
     }
 
     private static void refuse(Message why) {
-        throw new CommandFailure(Exit.REFUSED, why);
+        throw Exit.REFUSED.failure(why);
     }
 
     private void describe(Tag tag, Kit kit) {

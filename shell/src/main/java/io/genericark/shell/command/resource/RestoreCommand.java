@@ -1,11 +1,9 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Restore;
 import io.genericark.core.kit.KitOverride;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
@@ -40,13 +38,13 @@ public sealed class RestoreCommand extends Subcommand implements Callable<Intege
     @Override
     public Integer call() throws InterruptedException {
         var kitOverride = force ? KitOverride.KITS : KitOverride.NOTHING;
-        var code = new CommandSubmitter(ark())
+        var code = submitter()
                 .service(new Restore(tag, on, kitOverride), wait, snapshot -> Progress.toService(snapshot, tag, on));
-        if (ark().node().snapshot().state().placementOf(tag).restoredWith().containsKey(tag)) {
-            ark().tell(Message.of(
+        if (snapshot().state().placementOf(tag).restoredWith().containsKey(tag)) {
+            tell(
                     "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
                     tag,
-                    tag));
+                    tag);
         }
         return code;
     }

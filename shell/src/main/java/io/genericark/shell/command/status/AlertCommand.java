@@ -9,9 +9,9 @@ import io.genericark.config.ArkConfig;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigRefusedException;
 import io.genericark.core.Message;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.NodeConfigFile;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.AlertText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -40,10 +40,8 @@ import picocli.CommandLine.ScopeType;
             "alerts.conf names the destinations: mail, webhook, command, SNS, SNMP.",
             "Run it as the user of the node, usually root: it reads files of the node."
         })
-public final class AlertCommand implements Callable<Integer> {
+public final class AlertCommand extends Subcommand implements Callable<Integer> {
     private record Tested(List<AlertsView.Test> results) {}
-
-    private final Ark ark;
 
     @Option(
             names = "--config",
@@ -52,10 +50,6 @@ public final class AlertCommand implements Callable<Integer> {
             description =
                     "configuration of this machine's node; default: that of the running node, else /etc/ark/ark.conf")
     private @Nullable Path given;
-
-    AlertCommand(Ark ark) {
-        this.ark = ark;
-    }
 
     @Override
     public Integer call() {
@@ -68,16 +62,16 @@ public final class AlertCommand implements Callable<Integer> {
         var outbox = new Outbox(config.node().stateDir().resolve("alerts"));
         var destinations = destinations(config);
         try {
-            var view = AlertsView.of(destinations, outbox, ark.console().time().nowMillis());
-            ark.print(
-                    () -> AlertText.list(view, ark.console().page()),
+            var view = AlertsView.of(destinations, outbox, nowMillis());
+            print(
+                    () -> AlertText.list(view, page()),
                     () -> Json.document("ark.alerts/1", view),
                     () -> destinations.stream().map(Destination::name).toList());
         } catch (IOException e) {
             throw unreadable(outbox.directory(), e);
         }
         if (destinations.isEmpty()) {
-            ark.tell(Message.of("Next: write {}, then: ark alert test", config.alertsFile()));
+            tell("Next: write {}, then: ark alert test", config.alertsFile());
         }
         return Exit.OK.code();
     }
@@ -94,8 +88,7 @@ public final class AlertCommand implements Callable<Integer> {
                 .filter(each -> name == null || each.name().equals(name))
                 .toList();
         if (chosen.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND,
+            throw Exit.NOT_FOUND.failure(
                     name == null || all.isEmpty()
                             ? Message.of(
                                     "{} names no destination. Next: add one, as docs/operate/alerts.md shows",
@@ -109,8 +102,8 @@ public final class AlertCommand implements Callable<Integer> {
         }
         var results = send(chosen, config);
         remember(results, config);
-        ark.print(
-                () -> AlertText.tested(results, ark.console().page()),
+        print(
+                () -> AlertText.tested(results, page()),
                 () -> Json.document("ark.alert-test/1", new Tested(results)),
                 () -> results.stream()
                         .filter(result -> result.problem().isEmpty())
@@ -122,10 +115,7 @@ public final class AlertCommand implements Callable<Integer> {
 
     private List<AlertsView.Test> send(List<Destination> destinations, ArkConfig config) throws InterruptedException {
         var delivery = new Delivery(config.kits().secretsDir());
-        var alert = Alert.test(
-                config.cluster().name(),
-                config.node().name().value(),
-                ark.console().time().nowMillis());
+        var alert = Alert.test(config.cluster().name(), config.node().name().value(), nowMillis());
         var attempts = new ArrayList<FutureTask<AlertsView.Test>>();
         for (var each : destinations) {
             var attempt = new FutureTask<>(() -> new AlertsView.Test(
@@ -154,27 +144,24 @@ public final class AlertCommand implements Callable<Integer> {
                     if (result.problem().isEmpty()) {
                         outbox.save(
                                 result.destination(),
-                                outbox.attempts(result.destination())
-                                        .tested(ark.console().time().nowMillis()));
+                                outbox.attempts(result.destination()).tested(nowMillis()));
                     }
                 }
             }
         } catch (IOException e) {
-            ark.tell(Message.of("note: the node does not learn of this result: {}", e));
+            tell("note: the node does not learn of this result: {}", e);
         }
     }
 
     private ArkConfig config() {
-        var file = NodeConfigFile.of(ark, given);
+        var file = NodeConfigFile.of(ark(), given);
         if (Files.notExists(file)) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND,
-                    Message.of("there is no {}. Next: ark alert --config FILE, the file of ark agent", file));
+            throw Exit.NOT_FOUND.failure("there is no {}. Next: ark alert --config FILE, the file of ark agent", file);
         }
         try {
             return ConfigFile.load(file).config();
         } catch (ConfigRefusedException e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+            throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         }
     }
 
@@ -182,7 +169,7 @@ public final class AlertCommand implements Callable<Integer> {
         try {
             return Files.exists(config.alertsFile()) ? AlertsFile.read(config.alertsFile()) : List.of();
         } catch (ConfigRefusedException e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+            throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw unreadable(config.alertsFile(), e);
         }
@@ -190,11 +177,8 @@ public final class AlertCommand implements Callable<Integer> {
 
     private static CommandFailure unreadable(Path what, IOException e) {
         return e instanceof AccessDeniedException
-                ? new CommandFailure(
-                        Exit.NOT_PERMITTED,
-                        Message.of(
-                                "you may not read {}. Next: run the command as the user of the node, usually root",
-                                what))
-                : new CommandFailure(Exit.FAILED, Message.of("cannot read {}: {}", what, e));
+                ? Exit.NOT_PERMITTED.failure(
+                        "you may not read {}. Next: run the command as the user of the node, usually root", what)
+                : Exit.FAILED.failure("cannot read {}: {}", what, e);
     }
 }

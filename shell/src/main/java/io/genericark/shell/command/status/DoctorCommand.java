@@ -3,12 +3,11 @@ package io.genericark.shell.command.status;
 import io.genericark.admin.AdminReply.Examination;
 import io.genericark.admin.AdminRequest.Scope;
 import io.genericark.core.Diagnostic;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.health.ClusterProblems;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.DoctorText;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.session.CommandFailure;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
             "Changes nothing. Without --node, also shows what the other nodes found in their last check (ark.preflight.interval).",
             "Exit code 1 if a restore would fail somewhere, 3 if there are warnings or unknown results."
         })
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends Subcommand implements Callable<Integer> {
     /** @param on the node of the examinations */
     private record Examined(
             NodeId node,
@@ -43,30 +42,24 @@ public final class DoctorCommand implements Callable<Integer> {
             List<PreflightIssue> elsewhere,
             List<ProblemRow> machine) {}
 
-    private final Ark ark;
-
     @Option(names = "--aws", description = "check only resources whose kits use AWS")
     private boolean aws;
 
     @Mixin
     private CheckedNode node = new CheckedNode();
 
-    DoctorCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var fresh = examine(ark.node().snapshot());
+        var fresh = examine(snapshot());
         var examinations = fresh.orElse(List.of());
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var on = node.in(snapshot);
         var machine = aws ? List.<ProblemRow>of() : machine(snapshot, on);
         var earlier = PreflightIssue.of(snapshot).stream()
                 .filter(issue -> issue.node().equals(on) ? fresh.isEmpty() : !node.isGiven())
                 .toList();
-        var page = ark.console().page();
-        ark.print(
+        var page = page();
+        print(
                 () -> fresh.map(found -> DoctorText.of(on, found, page)).orElse("")
                         + earlier.stream()
                                 .map(issue -> StatusText.problem(issue.toProblem(), page))
@@ -86,15 +79,15 @@ public final class DoctorCommand implements Callable<Integer> {
         var isLocal = node.isLocal(snapshot);
         try {
             return Optional.of(
-                    node.examine(ark, snapshot, aws ? Scope.AWS : Scope.ALL).examinations());
+                    node.examine(ark(), snapshot, aws ? Scope.AWS : Scope.ALL).examinations());
         } catch (CommandFailure e) {
             if (isLocal || e.exit() == Exit.INTERRUPTED) {
                 throw e;
             }
-            ark.tell(Message.of(
+            tell(
                     "warning: {} was not checked now, so only its last results are shown: {}",
                     node.in(snapshot),
-                    e.message()));
+                    e.message());
             return Optional.empty();
         }
     }

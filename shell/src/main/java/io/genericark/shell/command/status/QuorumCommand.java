@@ -19,21 +19,19 @@ public final class QuorumCommand extends Subcommand implements Callable<Integer>
 
     @Command(name = "status", description = "Shows voters, lease and consensus. Exit code 3 without quorum.")
     int status() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var quorum = QuorumView.of(snapshot);
-        ark().print(
-                        () -> ark().banner(snapshot)
-                                + QuorumText.of(snapshot.report().node(), quorum)
-                                + next(quorum),
-                        () -> Json.document("ark.quorum/1", snapshot, "voting", quorum),
-                        () -> List.of(quorum.quorum()));
+        print(
+                () -> banner(snapshot) + QuorumText.of(snapshot.report().node(), quorum) + next(quorum),
+                () -> Json.document("ark.quorum/1", snapshot, "voting", quorum),
+                () -> List.of(quorum.quorum()));
         return quorum.isReached() ? Exit.OK.code() : Exit.DEGRADED.code();
     }
 
     private String next(QuorumView quorum) {
         return quorum.isReached() || quorum.voters() == 0
                 ? ""
-                : ark().say(quorum.withLastResort(
+                : say(quorum.withLastResort(
                                 Message.of("Next: start the other nodes, or repair the network or the store")))
                         + "\n";
     }

@@ -55,7 +55,7 @@ public final class RehearseCommand extends Subcommand implements Callable<Intege
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var hierarchies = tag == null
                 ? List.copyOf(Hierarchies.all(snapshot.state()))
                 : List.of(Hierarchies.of(
@@ -75,17 +75,13 @@ public final class RehearseCommand extends Subcommand implements Callable<Intege
             missing.put(node, failure.message());
         });
         var view = RehearsalView.of(snapshot.state(), hierarchies, found.answers(), missing);
-        ark().print(
-                        () -> ark().banner(snapshot)
-                                + RehearsalText.of(
-                                        view,
-                                        snapshot.nowMillis(),
-                                        ark().console().page()),
-                        () -> Json.document("ark.rehearsal/1", snapshot, "takeovers", view.takeovers()),
-                        () -> view.takeovers().stream()
-                                .filter(each -> each.result() != Result.READY)
-                                .map(each -> each.service() + " " + each.node())
-                                .toList());
+        print(
+                () -> banner(snapshot) + RehearsalText.of(view, snapshot.nowMillis(), page()),
+                () -> Json.document("ark.rehearsal/1", snapshot, "takeovers", view.takeovers()),
+                () -> view.takeovers().stream()
+                        .filter(each -> each.result() != Result.READY)
+                        .map(each -> each.service() + " " + each.node())
+                        .toList());
         return exit(view).code();
     }
 

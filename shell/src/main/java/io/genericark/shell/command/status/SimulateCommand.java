@@ -1,17 +1,15 @@
 package io.genericark.shell.command.status;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.dryrun.Simulations;
 import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.render.PlanText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
@@ -21,33 +19,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "simulate", description = "Shows what a failure would lead to, with reasons. Changes nothing.")
-public final class SimulateCommand {
-    private final Ark ark;
-
-    SimulateCommand(Ark ark) {
-        this.ark = ark;
-    }
+public final class SimulateCommand extends Subcommand {
 
     @Command(name = "lose", description = "Simulates the loss of a node.")
     int lose(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         Lookup.node(snapshot, node);
         return print(snapshot, Simulations.lose(snapshot, node));
     }
 
     @Command(name = "fail", description = "Simulates a resource failure that local recovery does not fix.")
     int fail(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         Lookup.resource(snapshot, tag);
         return print(snapshot, Simulations.fail(snapshot.state(), tag, snapshot.nowMillis()));
     }
 
     @Command(name = "partition", description = "Simulates a network partition between two groups of nodes.")
     int partition(@Parameters(paramLabel = "A,B/C") String groups) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var sides = groups.split("/", -1);
         if (sides.length != 2) {
-            throw new CommandFailure(Exit.USAGE, "give two groups of nodes, such as node-a,node-b/node-c");
+            throw Exit.USAGE.failure("give two groups of nodes, such as node-a,node-b/node-c");
         }
         var one = side(snapshot, sides[0]);
         var other = side(snapshot, sides[1]);
@@ -55,11 +48,9 @@ public final class SimulateCommand {
         all.addAll(other);
         if (all.size() != one.size() + other.size()
                 || !all.equals(snapshot.state().voters())) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "each node must be in exactly one of the two groups; the nodes are {}",
-                            snapshot.state().voters()));
+            throw Exit.USAGE.failure(
+                    "each node must be in exactly one of the two groups; the nodes are {}",
+                    snapshot.state().voters());
         }
         return print(snapshot, Simulations.partition(snapshot, one, other));
     }
@@ -76,8 +67,8 @@ public final class SimulateCommand {
 
     private int print(ClusterSnapshot snapshot, List<Step> steps) {
         record Simulated(List<Step> steps) {}
-        ark.print(
-                () -> ark.banner(snapshot) + PlanText.of(steps, ark.console().page()),
+        print(
+                () -> banner(snapshot) + PlanText.of(steps, page()),
                 () -> Json.document("ark.simulation/1", new Simulated(steps)),
                 List::of);
         return Exit.OK.code();

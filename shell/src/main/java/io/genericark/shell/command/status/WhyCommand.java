@@ -1,13 +1,11 @@
 package io.genericark.shell.command.status;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagAndNodeNames;
 import io.genericark.shell.render.WhyText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.WhyView;
@@ -23,16 +21,12 @@ public final class WhyCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var why = why(snapshot);
-        ark().print(
-                        () -> ark().banner(snapshot)
-                                + WhyText.of(
-                                        why,
-                                        ark().console().page(),
-                                        ark().console().time().zone()),
-                        () -> Json.document("ark.why/1", snapshot, "why", why),
-                        () -> List.of(why.subject()));
+        print(
+                () -> banner(snapshot) + WhyText.of(why, page(), zone()),
+                () -> Json.document("ark.why/1", snapshot, "why", why),
+                () -> List.of(why.subject()));
         return Exit.OK.code();
     }
 
@@ -43,8 +37,7 @@ public final class WhyCommand extends Subcommand implements Callable<Integer> {
         if (snapshot.state().nodes().containsKey(new NodeId(name))) {
             return WhyView.ofNode(snapshot, new NodeId(name));
         }
-        throw new CommandFailure(
-                Exit.NOT_FOUND,
-                Message.of("there is no resource and no node {}. Next: ark resource list, ark node list", name));
+        throw Exit.NOT_FOUND.failure(
+                "there is no resource and no node {}. Next: ark resource list, ark node list", name);
     }
 }

@@ -1,8 +1,6 @@
 package io.genericark.shell.command.syntax;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -20,9 +18,8 @@ public final class Extensions {
         for (var part : text.split(",", -1)) {
             var one = ONE.matcher(part.strip());
             if (!one.matches()) {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of("'{}' is not NODE:PRIORITY, such as node-a:1; priority 1 is tried first", part));
+                throw Exit.USAGE.failure(
+                        "'{}' is not NODE:PRIORITY, such as node-a:1; priority 1 is tried first", part);
             }
             found.put(
                     new NodeId(Objects.requireNonNull(one.group(1))),

@@ -1,7 +1,6 @@
 package io.genericark.shell.command.syntax;
 
 import io.genericark.admin.AdminReply;
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingMode;
@@ -9,7 +8,6 @@ import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeRole;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.NodeParameters;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,11 +27,8 @@ public final class FencingSyntax {
             @Nullable Long timeoutMillis,
             ClusterState state) {
         if (!kit.abilities().contains("FENCE")) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "kit {} cannot shut nodes down. Next: choose one with the ability fence: ark kit list",
-                            kit.name()));
+            throw Exit.REFUSED.failure(
+                    "kit {} cannot shut nodes down. Next: choose one with the ability fence: ark kit list", kit.name());
         }
         var before = state.fencing() == null ? null : state.fencing().settings();
         var everywhere = new TreeMap<String, String>();
@@ -72,9 +67,7 @@ public final class FencingSyntax {
         for (var word : words) {
             var at = word.indexOf('=');
             if (at <= 0) {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of("'{}' is neither NAME=VALUE nor NODE/NAME=VALUE; nothing was changed", word));
+                throw Exit.USAGE.failure("'{}' is neither NAME=VALUE nor NODE/NAME=VALUE; nothing was changed", word);
             }
             pairs.put(word.substring(0, at), word.substring(at + 1));
         }
@@ -94,8 +87,7 @@ public final class FencingSyntax {
 
     private static void requireNode(ClusterState state, NodeId node) {
         if (!state.nodes().containsKey(node)) {
-            throw new CommandFailure(
-                    Exit.NOT_FOUND, Message.of("there is no node {}; nothing was changed. Next: ark node list", node));
+            throw Exit.NOT_FOUND.failure("there is no node {}; nothing was changed. Next: ark node list", node);
         }
     }
 
@@ -108,16 +100,14 @@ public final class FencingSyntax {
                     .map(AdminReply.Parameter::name)
                     .findFirst();
             if (missing.isPresent() && node.role() == NodeRole.VOTER) {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of(
-                                "to shut {} down, kit {} needs {}; nothing was changed. Next: add {}/{}=VALUE.\n{}",
-                                node.id(),
-                                kit.name(),
-                                missing.get(),
-                                node.id(),
-                                missing.get(),
-                                KitCheck.list(kit)));
+                throw Exit.USAGE.failure(
+                        "to shut {} down, kit {} needs {}; nothing was changed. Next: add {}/{}=VALUE.\n{}",
+                        node.id(),
+                        kit.name(),
+                        missing.get(),
+                        node.id(),
+                        missing.get(),
+                        KitCheck.list(kit));
             }
         }
     }

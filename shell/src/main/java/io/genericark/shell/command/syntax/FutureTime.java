@@ -1,6 +1,5 @@
 package io.genericark.shell.command.syntax;
 
-import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.time.LocalDateTime;
@@ -24,12 +23,10 @@ public final class FutureTime {
         var time = read(text.strip(), now);
         if (!time.toInstant().isAfter(now.toInstant())
                 || time.toInstant().isAfter(now.plusYears(1).toInstant())) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "{} is not within the next year; it is now {}. Next: choose another time",
-                            text(time),
-                            text(now.toOffsetDateTime())));
+            throw Exit.USAGE.failure(
+                    "{} is not within the next year; it is now {}. Next: choose another time",
+                    text(time),
+                    text(now.toOffsetDateTime()));
         }
         return time;
     }
@@ -50,24 +47,19 @@ public final class FutureTime {
             var iso = text.replaceFirst(" ", "T");
             return iso.matches(".*T[\\d:]+") ? in(now.getZone(), LocalDateTime.parse(iso)) : OffsetDateTime.parse(iso);
         } catch (DateTimeParseException | TypeConversionException e) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "'{}' is not a time. Next: write 02:00, 2027-01-31T02:00, 2027-01-31T02:00+09:00 or +30m",
-                            text));
+            throw Exit.USAGE.failure(
+                    "'{}' is not a time. Next: write 02:00, 2027-01-31T02:00, 2027-01-31T02:00+09:00 or +30m", text);
         }
     }
 
     private static OffsetDateTime in(ZoneId zone, LocalDateTime time) {
         var offsets = zone.getRules().getValidOffsets(time);
         if (offsets.size() != 1) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "the clocks of {} change at {}. Next: add the offset, as in {}",
-                            zone,
-                            time,
-                            time.atZone(zone).toOffsetDateTime()));
+            throw Exit.USAGE.failure(
+                    "the clocks of {} change at {}. Next: add the offset, as in {}",
+                    zone,
+                    time,
+                    time.atZone(zone).toOffsetDateTime());
         }
         return time.atOffset(offsets.getFirst());
     }

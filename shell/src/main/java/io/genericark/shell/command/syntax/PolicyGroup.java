@@ -52,7 +52,7 @@ public record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
             try {
                 return setter.apply(stored, type.parser().apply(text));
             } catch (TypeConversionException | IllegalArgumentException e) {
-                throw new CommandFailure(Exit.USAGE, type.problem().apply(name, text));
+                throw Exit.USAGE.failure(type.problem().apply(name, text));
             }
         }
     }
@@ -107,7 +107,7 @@ public record PolicyGroup<R>(R defaults, List<Row<R, ?>> rows) {
         return rows.stream()
                 .filter(row -> row.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.USAGE, "there is no policy " + name + ". Policies: " + PolicyTable.synopsis()));
+                .orElseThrow(() ->
+                        Exit.USAGE.failure("there is no policy " + name + ". Policies: " + PolicyTable.synopsis()));
     }
 }

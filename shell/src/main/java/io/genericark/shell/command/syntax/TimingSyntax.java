@@ -1,7 +1,6 @@
 package io.genericark.shell.command.syntax;
 
 import io.genericark.config.TimingConfig.Profile;
-import io.genericark.core.Message;
 import io.genericark.core.Timing;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -69,6 +68,6 @@ public final class TimingSyntax {
     }
 
     private static CommandFailure wrong(String what) {
-        return new CommandFailure(Exit.USAGE, Message.of("{}; nothing was changed. Next: give {}", what, KNOWN));
+        return Exit.USAGE.failure("{}; nothing was changed. Next: give {}", what, KNOWN);
     }
 }

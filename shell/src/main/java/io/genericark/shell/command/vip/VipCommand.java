@@ -1,9 +1,9 @@
 package io.genericark.shell.command.vip;
 
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.VipText;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -22,31 +22,25 @@ import picocli.CommandLine.Command;
             VipRepairCommand.class,
             VipSnapshotCommand.class
         })
-public final class VipCommand {
+public final class VipCommand extends Subcommand {
     private static final String PARAMETER = "vip";
 
     private record Vip(String tag, String vip, String kit, String state, String on) {}
 
-    private final Ark ark;
-
-    VipCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Command(name = "list", description = "Lists the resources that hold a VIP.")
     int list() {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var vips = StatusView.of(snapshot).resources().stream()
                 .filter(r -> !address(snapshot, r).isEmpty())
                 .map(r -> new Vip(r.tag(), address(snapshot, r), r.kit(), r.state(), r.on()))
                 .toList();
-        ark.print(
-                () -> ark.banner(snapshot)
+        print(
+                () -> banner(snapshot)
                         + VipText.list(
                                 vips.stream()
                                         .map(v -> List.of(v.tag(), v.vip(), v.kit(), v.state(), v.on()))
                                         .toList(),
-                                ark.console().page()),
+                                page()),
                 () -> Json.document("ark.vips/1", snapshot, "vips", vips),
                 () -> vips.stream().map(Vip::tag).toList());
         return Exit.OK.code();

@@ -6,7 +6,6 @@ import io.genericark.aws.vip.snapshot.Snapshot;
 import io.genericark.aws.vip.snapshot.UnreadableSnapshotException;
 import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
-import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.shell.command.common.Ark;
@@ -113,7 +112,7 @@ public final class VipOptions {
             if (!KitCompatibility.bare(Lookup.resource(current, tag).kit()).equals(ONE_VPC)) {
                 throw e;
             }
-            ark.tell(Message.of("warning: only the tables of the node's VPC are traced: {}", e.message()));
+            ark.tell("warning: only the tables of the node's VPC are traced: {}", e.message());
             return Optional.empty();
         }
     }
@@ -126,46 +125,43 @@ public final class VipOptions {
             if (tag != null) {
                 return live(ark, tag);
             }
-            throw new CommandFailure(Exit.USAGE, "give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
+            throw Exit.USAGE.failure("give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
         } catch (UnreadableSnapshotException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("{}: {}", file == null ? tag : file, e.getMessage()));
+            throw Exit.FAILED.failure("{}: {}", file == null ? tag : file, e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.NOT_FOUND, String.valueOf(e.getMessage()));
+            throw Exit.NOT_FOUND.failure(String.valueOf(e.getMessage()));
         }
     }
 
     private VipDryRun stored(Path from) {
         if (to == null) {
-            throw new CommandFailure(Exit.USAGE, "a snapshot does not record the active node. Next: add --to NODE");
+            throw Exit.USAGE.failure("a snapshot does not record the active node. Next: add --to NODE");
         }
         try {
             return rehearsal(TextFile.read(from), to);
         } catch (UnknownEncodingException e) {
-            throw new CommandFailure(Exit.FAILED, String.valueOf(e.getMessage()));
+            throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{} cannot be read: {}", from, e));
+            throw Exit.NOT_FOUND.failure("{} cannot be read: {}", from, e);
         }
     }
 
     private VipDryRun live(Ark ark, Tag of) {
         var current = ark.node().snapshot();
         if (!canRehearse(current, of)) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "cannot rehearse {}: that needs one of the kits {}, and it has {}. Next, on the node that should"
-                                    + " have it: ark resource plan {}, or: ark vip trace {}",
-                            of,
-                            String.join(", ", KITS),
-                            Lookup.resource(current, of).kit(),
-                            of,
-                            of));
+            throw Exit.REFUSED.failure(
+                    "cannot rehearse {}: that needs one of the kits {}, and it has {}. Next, on the node that should"
+                            + " have it: ark resource plan {}, or: ark vip trace {}",
+                    of,
+                    String.join(", ", KITS),
+                    Lookup.resource(current, of).kit(),
+                    of,
+                    of);
         }
         var owner = current.state().placementOf(of).owner();
         var node = to != null ? to : owner != null ? owner.value() : "";
         if (node.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.REFUSED, Message.of("{} is not in service on any node. Next: add --to NODE", of));
+            throw Exit.REFUSED.failure("{} is not in service on any node. Next: add --to NODE", of);
         }
         return rehearsal(Inspections.snapshot(ark, current, of), node);
     }
@@ -187,7 +183,7 @@ public final class VipOptions {
         try {
             return ids.stream().map(TableId::new).collect(Collectors.toSet());
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.USAGE, String.valueOf(e.getMessage()));
+            throw Exit.USAGE.failure(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -4,8 +4,8 @@ import io.genericark.aws.vip.plan.Plan;
 import io.genericark.aws.vip.plan.PlanFinding;
 import io.genericark.aws.vip.plan.PlanText;
 import io.genericark.aws.vip.plan.VipChange;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
             "Shows what moving the VIPs of a resource or a snapshot would change, in order and with reasons. Changes nothing.",
             "Exit code 10 if there are changes, 1 if the VIPs cannot be routed there."
         })
-final class VipPlanCommand implements Callable<Integer> {
+final class VipPlanCommand extends Subcommand implements Callable<Integer> {
     private record Change(
             int stage, String region, String account, String operation, String target, String change, String why) {
         static Change of(VipChange change) {
@@ -40,20 +40,14 @@ final class VipPlanCommand implements Callable<Integer> {
         }
     }
 
-    private final Ark ark;
-
     @Mixin
     private VipOptions options = new VipOptions();
 
-    VipPlanCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
-        var rehearsal = options.rehearsal(ark);
+        var rehearsal = options.rehearsal(ark());
         var plan = rehearsal.plan();
-        ark.print(
+        print(
                 () -> PlanText.of(plan, rehearsal.snapshot().topology()),
                 () -> Json.document(
                         "ark.vip-plan/1", Planned.of(rehearsal.owner().value(), plan)),

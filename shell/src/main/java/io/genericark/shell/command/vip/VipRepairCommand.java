@@ -14,16 +14,15 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.state.NodeMode;
 import io.genericark.rehearsal.RehearsalFindings;
 import io.genericark.rehearsal.RehearsedResource;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeRehearsals;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.StatusText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.ProblemRow;
@@ -43,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "Corrects the missing or wrong routes of a VIP, without interrupting the service.",
             "Names what is left for you to fix. Exit code 3 if something is."
         })
-final class VipRepairCommand implements Callable<Integer> {
+final class VipRepairCommand extends Subcommand implements Callable<Integer> {
     /** A node ignores the request while it checks the resource. */
     private static final int ATTEMPTS = 4;
 
@@ -53,23 +52,17 @@ final class VipRepairCommand implements Callable<Integer> {
     /** @param remaining what is still wrong */
     private record Repair(Tag tag, NodeId owner, int changes, List<String> plan, List<Diagnostic> remaining) {}
 
-    private final Ark ark;
-
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
 
     @Option(names = "--plan", description = "only show what would happen; exit code 10 if anything would change")
     private boolean plan;
 
-    VipRepairCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var owner = owner(snapshot);
-        var rehearsals = new NodeRehearsals(ark, LONGEST);
+        var rehearsals = new NodeRehearsals(ark(), LONGEST);
         var before = observe(rehearsals, owner);
         if (plan) {
             print(snapshot, new Repair(tag, owner, before.changes(), before.plan(), problems(before)));
@@ -77,7 +70,7 @@ final class VipRepairCommand implements Callable<Integer> {
         }
         var after = before;
         for (var attempt = 0; after.changes() > 0; attempt++) {
-            requireRepairable(ark.node().snapshot(), owner, attempt);
+            requireRepairable(snapshot(), owner, attempt);
             recover(owner);
             after = observe(rehearsals, owner);
         }
@@ -94,12 +87,11 @@ final class VipRepairCommand implements Callable<Integer> {
         Plans.requireQuorum(snapshot);
         var kit = Lookup.resource(snapshot, tag).kit();
         KitCheck.requireAbility(
-                KitCheck.find(ark.node().kitsToUse(kit), kit), Inspection.TRACE.name(), tag, "route a VIP");
+                KitCheck.find(ark().node().kitsToUse(kit), kit), Inspection.TRACE.name(), tag, "route a VIP");
         var owner = snapshot.state().placementOf(tag).owner();
         if (owner == null || !snapshot.stateOf(tag).inService()) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of("{} is not in service, so there is nothing to repair. Next: ark why {}", tag, tag));
+            throw Exit.REFUSED.failure(
+                    "{} is not in service, so there is nothing to repair. Next: ark why {}", tag, tag);
         }
         return owner;
     }
@@ -111,14 +103,12 @@ final class VipRepairCommand implements Callable<Integer> {
                 .filter(each -> each.title().equals(RehearsalFindings.PLAN))
                 .findFirst());
         if (found.isEmpty() || unplanned.isPresent()) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "{} could not read the routes of {}: {}. Next: ark rehearse {}",
-                            owner,
-                            tag,
-                            unplanned.map(Diagnostic::why).orElse("it has restarted"),
-                            tag));
+            throw Exit.FAILED.failure(
+                    "{} could not read the routes of {}: {}. Next: ark rehearse {}",
+                    owner,
+                    tag,
+                    unplanned.map(Diagnostic::why).orElse("it has restarted"),
+                    tag);
         }
         return found.get();
     }
@@ -127,40 +117,26 @@ final class VipRepairCommand implements Callable<Integer> {
         var resource = Lookup.resource(snapshot, tag);
         if (resource.monitoring() != Monitoring.ON
                 || Lookup.node(snapshot, owner).mode() == NodeMode.MAINTENANCE) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} or {} is in maintenance, so nothing is repaired. Next: end the maintenance",
-                            tag,
-                            owner));
+            throw Exit.REFUSED.failure(
+                    "{} or {} is in maintenance, so nothing is repaired. Next: end the maintenance", tag, owner);
         }
         if (resource.policy().localRecovery() != LocalRecovery.ON) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "the policy of {} forbids repairs. Next: ark resource set {} --policy local-recovery=on",
-                            tag,
-                            tag));
+            throw Exit.REFUSED.failure(
+                    "the policy of {} forbids repairs. Next: ark resource set {} --policy local-recovery=on", tag, tag);
         }
         if (attempt == ATTEMPTS) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "{} could not write all routes of {}. Next: ark logs --node {} --tag {}",
-                            owner,
-                            tag,
-                            owner,
-                            tag));
+            throw Exit.FAILED.failure(
+                    "{} could not write all routes of {}. Next: ark logs --node {} --tag {}", owner, tag, owner, tag);
         }
     }
 
     /** Returns when the owner runs no action of the resource. Each has a timeout. */
     private void recover(NodeId owner) throws InterruptedException {
-        ark.node().order(new AdminRequest.Repair(owner, tag), AdminReply.Checked.class);
+        ark().node().order(new AdminRequest.Repair(owner, tag), AdminReply.Checked.class);
         NodeReport.LocalReport local;
         do {
-            ark.console().time().pause(ASK_EVERY_MILLIS);
-            local = ark.node()
+            ark().console().time().pause(ASK_EVERY_MILLIS);
+            local = ark().node()
                     .order(new AdminRequest.Checks(owner), AdminReply.Checked.class)
                     .resources()
                     .get(tag);
@@ -168,8 +144,7 @@ final class VipRepairCommand implements Callable<Integer> {
     }
 
     private void print(ClusterSnapshot snapshot, Repair repair) {
-        ark.print(
-                () -> text(repair), () -> Json.document("ark.vip-repair/1", snapshot, "repair", repair), repair::plan);
+        print(() -> text(repair), () -> Json.document("ark.vip-repair/1", snapshot, "repair", repair), repair::plan);
     }
 
     private String text(Repair repair) {
@@ -180,11 +155,10 @@ final class VipRepairCommand implements Callable<Integer> {
                         tag,
                         repair.owner(),
                         repair.changes());
-        var text = new StringBuilder(ark.say(heading)).append('\n');
+        var text = new StringBuilder(say(heading)).append('\n');
         repair.plan().forEach(line -> text.append("  ").append(line).append('\n'));
         repair.remaining()
-                .forEach(problem -> text.append(StatusText.problem(
-                        ProblemRow.of(tag.value(), problem), ark.console().page())));
+                .forEach(problem -> text.append(StatusText.problem(ProblemRow.of(tag.value(), problem), page())));
         return text.toString();
     }
 }

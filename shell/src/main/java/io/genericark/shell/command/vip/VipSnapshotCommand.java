@@ -1,16 +1,14 @@
 package io.genericark.shell.command.vip;
 
-import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
+import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.command.completion.TagNames;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -35,37 +33,18 @@ final class VipSnapshotCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (Files.exists(file)) {
-            throw taken();
+            throw UserFile.taken(file);
         }
-        var snapshot = ark().node().snapshot();
-        write(Inspections.snapshot(ark(), snapshot, tag));
-        ark().print(
-                        () -> ark().console()
-                                        .language()
-                                        .text("wrote {}\nNext: ark vip plan --from-snapshot {} --to NODE", file, file)
-                                + "\n",
-                        () -> Json.document("ark.vip-snapshot/1", snapshot, "file", file.toString()),
-                        () -> List.of(file.toString()));
-        return Exit.OK.code();
-    }
-
-    private void write(String text) {
+        var snapshot = snapshot();
         try {
-            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
-        } catch (FileAlreadyExistsException e) {
-            throw taken();
+            Files.writeString(file, Inspections.snapshot(ark(), snapshot, tag), StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "{} was not written: {}. Next: choose a file in an existing directory that you may write to",
-                            file,
-                            e));
+            throw UserFile.unwritten(file, e);
         }
-    }
-
-    private CommandFailure taken() {
-        return new CommandFailure(
-                Exit.USAGE, Message.of("{} already exists and is not overwritten. Next: choose another file", file));
+        print(
+                () -> say("wrote {}\nNext: ark vip plan --from-snapshot {} --to NODE", file, file) + "\n",
+                () -> Json.document("ark.vip-snapshot/1", snapshot, "file", file.toString()),
+                () -> List.of(file.toString()));
+        return Exit.OK.code();
     }
 }

@@ -9,9 +9,9 @@ import io.genericark.aws.vip.walk.ReachabilityCheck;
 import io.genericark.aws.vip.walk.WalkJson;
 import io.genericark.aws.vip.walk.WalkText;
 import io.genericark.core.Tag;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +29,11 @@ import picocli.CommandLine.Option;
             "Follows a packet to the VIP, table by table, from every source that the kit knows, and back.",
             "With --to: as after a move to that node."
         })
-final class VipTraceCommand implements Callable<Integer> {
+final class VipTraceCommand extends Subcommand implements Callable<Integer> {
     enum Drawing {
         MERMAID,
         DOT
     }
-
-    private final Ark ark;
 
     @Mixin
     private VipOptions vips = new VipOptions();
@@ -49,10 +47,6 @@ final class VipTraceCommand implements Callable<Integer> {
             description = "draw the routes as a diagram: mermaid, or dot for Graphviz")
     private @Nullable Drawing drawing;
 
-    VipTraceCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() {
         var tag = vips.onlyTag().filter(_ -> drawing == null && !options.areGiven());
@@ -61,18 +55,19 @@ final class VipTraceCommand implements Callable<Integer> {
 
     /** Works with every kit that can trace. Its exit code says only whether it could. */
     private int inspection(Tag of) {
-        var snapshot = ark.node().snapshot();
+        var snapshot = snapshot();
         var owner = snapshot.state().placementOf(of).owner();
-        var walks =
-                owner == null ? Optional.<List<ReachabilityCheck>>empty() : VipOptions.presentWalks(ark, snapshot, of);
+        var walks = owner == null
+                ? Optional.<List<ReachabilityCheck>>empty()
+                : VipOptions.presentWalks(ark(), snapshot, of);
         var seen = walks.isPresent()
                 ? new Inspected(
                         "OK",
                         "in service on " + owner,
                         joined(walks.get(), WalkText::ways).lines().toList(),
                         List.of())
-                : Inspections.ask(ark, snapshot, of, Inspection.TRACE, "trace");
-        ark.print(
+                : Inspections.ask(ark(), snapshot, of, Inspection.TRACE, "trace");
+        print(
                 () -> of + ": " + Inspections.textOfTrace(seen),
                 () -> Json.document("ark.inspection/1", snapshot, "inspection", seen),
                 () -> List.of(seen.outcome()));
@@ -80,8 +75,8 @@ final class VipTraceCommand implements Callable<Integer> {
     }
 
     private int rehearsal() {
-        var walks = options.walks(ark, vips);
-        ark.print(
+        var walks = options.walks(ark(), vips);
+        print(
                 () -> joined(walks, this::shown),
                 () -> joined(walks, WalkJson::of),
                 () -> walks.stream().map(walk -> walk.vip().toString()).toList());

@@ -27,10 +27,10 @@ final class VipVerifyCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var walks = options.walks(ark(), vips);
-        ark().print(
-                        () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
-                        () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),
-                        () -> wrongTables(walks));
+        print(
+                () -> walks.stream().map(WalkText::verdicts).collect(Collectors.joining("\n")),
+                () -> walks.stream().map(WalkJson::of).collect(Collectors.joining("\n")),
+                () -> wrongTables(walks));
         return walks.stream().allMatch(ReachabilityCheck::isGood) ? Exit.OK.code() : Exit.FAILED.code();
     }
 

@@ -4,9 +4,7 @@ import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.PortRange;
 import io.genericark.aws.vip.walk.Clients;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
-import io.genericark.core.Message;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,14 +52,12 @@ public final class WalkOptions {
                 .collect(Collectors.toSet());
         for (var name : names) {
             if (!known.contains(name)) {
-                throw new CommandFailure(
-                        Exit.NOT_FOUND,
-                        Message.of("no client is in {}. Next: run this without --from, to see all sources", name));
+                throw Exit.NOT_FOUND.failure(
+                        "no client is in {}. Next: run this without --from, to see all sources", name);
             }
         }
         if (!blocks.isEmpty() && walks.stream().allMatch(walk -> walk.ways().isEmpty())) {
-            throw new CommandFailure(
-                    Exit.USAGE, Message.of("--from: no VIP has the address family of {}", blocks.getFirst()));
+            throw Exit.USAGE.failure("--from: no VIP has the address family of {}", blocks.getFirst());
         }
         return names.isEmpty()
                 ? walks
@@ -76,7 +72,7 @@ public final class WalkOptions {
         try {
             return texts.map(parser).toList();
         } catch (IllegalArgumentException e) {
-            throw new CommandFailure(Exit.USAGE, Message.of("{}: {}", option, e.getMessage()));
+            throw Exit.USAGE.failure("{}: {}", option, e.getMessage());
         }
     }
 }

@@ -13,7 +13,6 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.FailoverQuestions;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.messages.Language;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.session.Time;
@@ -143,7 +142,7 @@ public final class PageApi {
             return LogExcerpt.read(user.node().within(CHECK_WITHIN), node, level, tag);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(Exit.INTERRUPTED, "interrupted");
+            throw Exit.INTERRUPTED.failure("interrupted");
         }
     }
 
@@ -183,13 +182,13 @@ public final class PageApi {
     }
 
     Done press(String command) {
-        return new Done(demo.orElseThrow(() -> new CommandFailure(Exit.NOT_FOUND, "this is not a demo"))
+        return new Done(demo.orElseThrow(() -> Exit.NOT_FOUND.failure("this is not a demo"))
                 .press(command));
     }
 
     private static NodeAccess changing(PageUser user) {
         if (user.limit().lesser(user.role()) == Permission.READ) {
-            throw new CommandFailure(Exit.NOT_PERMITTED, "this page is read-only for you");
+            throw Exit.NOT_PERMITTED.failure("this page is read-only for you");
         }
         return user.node();
     }

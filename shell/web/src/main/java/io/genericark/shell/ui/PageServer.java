@@ -205,12 +205,11 @@ public final class PageServer implements AutoCloseable {
         var method = exchange.getRequestMethod();
         var path = String.valueOf(exchange.getRequestURI().getRawPath());
         if (host == null || !origin.isOwnHost(host)) {
-            throw new CommandFailure(
-                    Exit.NOT_PERMITTED,
+            throw Exit.NOT_PERMITTED.failure(
                     "this page is not served under that name. Next: use the printed link, or ark ui --name HOST");
         }
         if (!origin.isOwnOrigin(method, host, headers.getFirst("Origin"))) {
-            throw new CommandFailure(Exit.NOT_PERMITTED, "only this page itself may send requests");
+            throw Exit.NOT_PERMITTED.failure("only this page itself may send requests");
         }
         if (method.equals("GET") && !path.startsWith(API)) {
             var file = PageFiles.find(path).orElseThrow(PageServer::notFound);
@@ -257,7 +256,7 @@ public final class PageServer implements AutoCloseable {
     private void logIn(HttpExchange exchange) throws IOException {
         var session = links.redeem(RequestBody.read(exchange.getRequestBody()).text("token"))
                 .map(sessions::open)
-                .orElseThrow(() -> new CommandFailure(Exit.NOT_PERMITTED, links.advice()));
+                .orElseThrow(() -> Exit.NOT_PERMITTED.failure(links.advice()));
         exchange.getResponseHeaders()
                 .set(
                         "Set-Cookie",
@@ -297,7 +296,7 @@ public final class PageServer implements AutoCloseable {
     }
 
     private static CommandFailure notFound() {
-        return new CommandFailure(Exit.NOT_FOUND, "there is nothing at this address");
+        return Exit.NOT_FOUND.failure("there is nothing at this address");
     }
 
     private static int status(Exit exit) {

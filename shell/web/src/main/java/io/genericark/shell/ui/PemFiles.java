@@ -1,6 +1,5 @@
 package io.genericark.shell.ui;
 
-import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.text.TextFile;
@@ -39,12 +38,10 @@ public final class PemFiles {
             var chain = chain(certificateFile);
             var key = key(keyFile, chain.getFirst());
             if (!isPair(key, chain.getFirst())) {
-                throw new CommandFailure(
-                        Exit.USAGE,
-                        Message.of(
-                                "{} is not the key of the first certificate in {}. Next: check both paths",
-                                keyFile,
-                                certificateFile));
+                throw Exit.USAGE.failure(
+                        "{} is not the key of the first certificate in {}. Next: check both paths",
+                        keyFile,
+                        certificateFile);
             }
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -55,9 +52,7 @@ public final class PemFiles {
             context.init(managers.getKeyManagers(), null, null);
             return context;
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of("{} and {} cannot be used for TLS: {}", certificateFile, keyFile, e.getMessage()));
+            throw Exit.USAGE.failure("{} and {} cannot be used for TLS: {}", certificateFile, keyFile, e.getMessage());
         }
     }
 
@@ -69,10 +64,8 @@ public final class PemFiles {
                             new ByteArrayInputStream(Base64.getMimeDecoder().decode(block.group(1)))));
         }
         if (chain.isEmpty()) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of(
-                            "{} has no PEM certificate. Next: openssl x509 -inform der -in FILE -out NEW.pem", file));
+            throw Exit.USAGE.failure(
+                    "{} has no PEM certificate. Next: openssl x509 -inform der -in FILE -out NEW.pem", file);
         }
         return chain;
     }
@@ -80,9 +73,8 @@ public final class PemFiles {
     private static PrivateKey key(Path file, Certificate certificate) throws GeneralSecurityException {
         var block = KEY.matcher(read(file));
         if (!block.find()) {
-            throw new CommandFailure(
-                    Exit.USAGE,
-                    Message.of("{} has no unencrypted PKCS#8 key. Next: openssl pkey -in FILE -out NEW.pem", file));
+            throw Exit.USAGE.failure(
+                    "{} has no unencrypted PKCS#8 key. Next: openssl pkey -in FILE -out NEW.pem", file);
         }
         return KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
                 .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
@@ -105,14 +97,13 @@ public final class PemFiles {
     private static String read(Path file) {
         try {
             if (Files.size(file) > LARGEST_BYTES) {
-                throw new CommandFailure(
-                        Exit.USAGE, Message.of("{} is larger than 1 MiB, which is too large for a PEM file", file));
+                throw Exit.USAGE.failure("{} is larger than 1 MiB, which is too large for a PEM file", file);
             }
             return TextFile.read(file);
         } catch (UnknownEncodingException e) {
             return ""; // not text, so it has no PEM block
         } catch (IOException e) {
-            throw new CommandFailure(Exit.NOT_FOUND, Message.of("{} cannot be read: {}", file, e));
+            throw Exit.NOT_FOUND.failure("{} cannot be read: {}", file, e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.genericark.shell.ui;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.FailoverAnswer;
@@ -26,12 +25,12 @@ record RequestBody(JsonNode json) {
     static RequestBody read(InputStream in) throws IOException {
         var bytes = in.readNBytes(LONGEST + 1);
         if (bytes.length > LONGEST) {
-            throw new CommandFailure(Exit.USAGE, Message.of("a request may have at most {} bytes", LONGEST));
+            throw Exit.USAGE.failure("a request may have at most {} bytes", LONGEST);
         }
         try {
             return new RequestBody(JsonMapper.shared().readTree(bytes));
         } catch (JacksonException e) {
-            throw new CommandFailure(Exit.USAGE, "the request is not JSON");
+            throw Exit.USAGE.failure("the request is not JSON");
         }
     }
 
@@ -79,7 +78,7 @@ record RequestBody(JsonNode json) {
     String text(String name) {
         var value = json.path(name);
         if (!value.isString() || value.asString().isBlank()) {
-            throw new CommandFailure(Exit.USAGE, Message.of("{} is missing", name));
+            throw Exit.USAGE.failure("{} is missing", name);
         }
         return value.asString();
     }
@@ -140,6 +139,6 @@ record RequestBody(JsonNode json) {
     }
 
     private static CommandFailure invalid(String name) {
-        return new CommandFailure(Exit.USAGE, Message.of("the request has an invalid value for {}", name));
+        return Exit.USAGE.failure("the request has an invalid value for {}", name);
     }
 }

@@ -94,7 +94,7 @@ final class VipObserver {
             NodeAccess node, ClusterSnapshot snapshot, Resource resource, NodeId owner) {
         var seen = node.inspect(new AdminRequest.Inspect(resource.tag(), AdminRequest.Inspection.TRACE));
         if (!seen.outcome().equals("OK") && !seen.outcome().equals("UNSUPPORTED")) {
-            throw new CommandFailure(Exit.FAILED, seen.reason());
+            throw Exit.FAILED.failure(seen.reason());
         }
         return VipDiagram.ofTraces(
                 resource.parameters().getOrDefault(PARAMETER, ""),

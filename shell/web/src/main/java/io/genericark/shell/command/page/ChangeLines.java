@@ -1,6 +1,5 @@
 package io.genericark.shell.command.page;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.FailoverAnswer;
@@ -8,7 +7,6 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.definition.PriorityOrder;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.ui.Change;
 import io.genericark.shell.ui.Change.Position;
@@ -173,8 +171,7 @@ record ChangeLines(ClusterSnapshot snapshot) {
 
     private static void requireUsable(Tag tag, Map<NodeId, Integer> priorities) {
         if (priorities.isEmpty() || Set.copyOf(priorities.values()).size() < priorities.size()) {
-            throw new CommandFailure(
-                    Exit.USAGE, Message.of("{} needs at least one node, and each node a priority of its own", tag));
+            throw Exit.USAGE.failure("{} needs at least one node, and each node a priority of its own", tag);
         }
     }
 

@@ -44,8 +44,7 @@ public record ChangeRunner(Ark ark, Commands.Asker asker) {
     public String apply(Change change, String planId) {
         var snapshot = snapshot();
         if (!plan(snapshot, change, Inspections.SKIPPED).id().equals(planId)) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
+            throw Exit.REFUSED.failure(
                     "the plan is out of date, because the cluster has changed. Nothing was done. Next: try again");
         }
         var lines = new ChangeLines(snapshot).of(change);

@@ -10,7 +10,6 @@ import io.genericark.core.command.CommandValidation;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.dryrun.Step;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -53,8 +52,7 @@ final class PlannedCluster implements NodeAccess.Transport {
         if (request instanceof AdminRequest.Submit submit) {
             if (!permission.covers(submit)) {
                 // the node would refuse it, too, but only after the earlier commands of the change have run
-                throw new CommandFailure(
-                        Exit.NOT_PERMITTED, "only an administrator may create, edit, extend or delete resources");
+                throw Exit.NOT_PERMITTED.failure("only an administrator may create, edit, extend or delete resources");
             }
             return submit(submit.command());
         }
@@ -69,7 +67,7 @@ final class PlannedCluster implements NodeAccess.Transport {
     private AdminReply submit(Command command) {
         var problem = CommandValidation.problem(command);
         if (problem.isPresent()) {
-            throw new CommandFailure(Exit.REFUSED, problem.get());
+            throw Exit.REFUSED.failure(problem.get());
         }
         var refusal = dryRun.submit(command).refusal();
         if (refusal != null) {

@@ -1,9 +1,7 @@
 package io.genericark.shell.command.page;
 
-import io.genericark.core.Message;
 import io.genericark.shell.command.WebPage;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.ui.PageApi;
 import io.genericark.shell.ui.PageServer;
@@ -23,13 +21,12 @@ public final class ServedPage implements WebPage {
         var token = ark.node().issueToken();
         try {
             var page = ServiceAddress.find(ark.node().socket())
-                    .orElseThrow(() -> new CommandFailure(
-                            Exit.UNREACHABLE,
+                    .orElseThrow(() -> Exit.UNREACHABLE.failure(
                             "the web UI does not run as a service here. Next: systemctl enable --now ark-ui, or for"
                                     + " yourself alone: ark ui"));
             announce(ark, PageServer.link(page, token));
         } catch (IOException e) {
-            throw new CommandFailure(Exit.FAILED, Message.of("cannot read the address of the service: {}", e));
+            throw Exit.FAILED.failure("cannot read the address of the service: {}", e);
         }
     }
 
@@ -67,27 +64,22 @@ public final class ServedPage implements WebPage {
                     : PageServer.start(
                             address, api, time, PageUser.ofThisProcess(limit, () -> node), link -> announce(ark, link));
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "cannot listen on {}, port {}: {}. Next: ark ui --port 0, or if the service runs: ark ui --link",
-                            options.socket().getHostString(),
-                            options.socket().getPort(),
-                            e.getMessage()));
+            throw Exit.FAILED.failure(
+                    "cannot listen on {}, port {}: {}. Next: ark ui --port 0, or if the service runs: ark ui --link",
+                    options.socket().getHostString(),
+                    options.socket().getPort(),
+                    e.getMessage());
         }
     }
 
     /** Until this process is stopped. */
     private static void publish(Ark ark, URI page) throws InterruptedException {
         try (var _ = ServiceAddress.publish(ark.node().socket(), page)) {
-            ark.tell(Message.of("serving {}. Each user gets a link with: ark ui --link", page));
+            ark.tell("serving {}. Each user gets a link with: ark ui --link", page);
             new CountDownLatch(1).await();
         } catch (IOException e) {
-            throw new CommandFailure(
-                    Exit.FAILED,
-                    Message.of(
-                            "cannot write the address of the service: {}. Next: run it as root, or as the user of the node",
-                            e));
+            throw Exit.FAILED.failure(
+                    "cannot write the address of the service: {}. Next: run it as root, or as the user of the node", e);
         }
     }
 
