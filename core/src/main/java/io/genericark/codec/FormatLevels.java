@@ -1,5 +1,8 @@
 package io.genericark.codec;
 
+import io.genericark.core.state.NodeMode;
+import io.genericark.core.drill.DrillResult;
+import io.genericark.core.drill.Drill;
 import io.genericark.core.command.Command;
 import io.genericark.core.drill.Drills;
 import io.genericark.core.kit.ClusterKits;
@@ -69,6 +72,10 @@ public final class FormatLevels {
             new NewProperty(7, Standby.class, "replay", Standby.Replay.NORMAL),
             new NewProperty(6, ClusterState.class, "lastOwners", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "drills", Drills.NONE),
+            new NewProperty(7, Drill.class, "services", new TreeSet<>()),
+            new NewProperty(7, Command.CancelDrill.class, "seen", DrillResult.PASSED),
+            new NewProperty(7, ClusterNode.class, "afterStandby", NodeMode.ONLINE),
+            new NewProperty(7, Reconfiguration.class, "stopped", false),
             new NewProperty(6, FailoverPolicy.class, "rtoMillis", 0L),
             new NewProperty(6, Command.Report.class, "silentMillis", 0L),
             new NewProperty(6, Command.GiveUp.class, "silentMillis", 0L),

@@ -188,6 +188,8 @@ public enum Safeguard {
     REPLACED_ONLY_WITH_SUCCESSOR,
     /** Only the incarnation that a drill's step names injects its fault, under its lease: a replay of the log repeats none. */
     DRILL_FAULT_NAMES_INCARNATION,
+    /** A drill moves its services back even while one of them is down: the return may be what starts it. */
+    DRILL_RETURNS_DESPITE_OUTAGE,
 
     /** A write to the store replaces only the version that its writer has seen. Enforced by the store, not by the core. */
     STORE_COMPARES_VERSIONS,

@@ -103,6 +103,8 @@ final class Samples {
             return Long.MAX_VALUE - 7;
         } else if (plain == int.class || plain == Integer.class) {
             return 42;
+        } else if (plain == boolean.class) {
+            return true;
         } else if (plain == Message.class) {
             return Message.of("{} and {}", value(String.class, level), 42);
         } else if (plain == Command.class) {

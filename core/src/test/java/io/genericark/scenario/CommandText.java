@@ -67,6 +67,12 @@ final class CommandText {
             case "clear-failures" -> new Command.ClearFailures(tag(w));
             case "standby" -> new Command.SetMode(node(w), NodeMode.STANDBY);
             case "online" -> new Command.SetMode(node(w), NodeMode.ONLINE);
+            case "end" -> {
+                var mode = w.nextOf(NodeMode.class);
+                yield new Command.EndMode(node(w), mode);
+            }
+            case "stop-cluster" -> new Command.StopCluster();
+            case "start-cluster" -> new Command.StartCluster();
             case "maintenance" -> new Command.SetMode(node(w), NodeMode.MAINTENANCE);
             case "unwatch" -> new Command.SetMonitoring(tag(w), Monitoring.MAINTENANCE);
             case "watch" -> new Command.SetMonitoring(tag(w), Monitoring.ON);
@@ -260,13 +266,14 @@ final class CommandText {
     static DrillPlan drill(Words w) {
         var tag = tag(w);
         var cases = new ArrayList<DrillCase>();
-        while (!w.isEmpty() && !List.of("timeout", "at").contains(w.peek())) {
+        while (!w.isEmpty() && !List.of("to", "timeout", "at").contains(w.peek())) {
             cases.add(w.constant(DrillCase.class, w.next().replace('-', '_')));
         }
+        var to = w.takes("to") ? node(w) : null;
         var timeout = w.takes("timeout") ? w.nextMillis() : 60_000;
         var at = w.takes("at") ? w.nextMillis() : 0;
         var window = w.takes("window") ? w.nextMillis() : 0;
-        return new DrillPlan(tag, cases, null, Probe.NONE, null, timeout, at, window, DrillPlan.NodeWarnings.REFUSE);
+        return new DrillPlan(tag, cases, to, Probe.NONE, null, timeout, at, window, DrillPlan.NodeWarnings.REFUSE);
     }
 
     /** {@code ask [delay=10m] [timeout=10m] [default=reject] [rto=30s]}. */

@@ -1,5 +1,9 @@
 package io.genericark.shell;
 
+import java.util.TreeSet;
+import io.genericark.core.drill.DrillResult;
+import io.genericark.core.Message;
+import io.genericark.codec.FormatLevels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.SubmitResult;
@@ -48,6 +52,34 @@ class DrillCommandTest extends WithWebService {
                 .contains("1. switchover: move web from node-a to node-b", "2. kill-node", "the cluster's own view");
         assertThat(unasked.code()).isEqualTo(2);
         assertThat(cluster.state().drills()).isEqualTo(Drills.NONE);
+    }
+
+    @Test
+    void thePlanNamesTheNeighboursThatItMayStop() {
+        ark("resource create batch --kit web.sh port=1 --extend node-b:1 --policy never-with=web");
+        ark("resource create other --kit web.sh port=2 --extend node-b:1");
+        List.of("restore batch", "restore other").forEach(this::ark);
+
+        assertThat(ark("drill run web --plan").out()).contains("It may also stop or move: batch. They return");
+    }
+
+    @Test
+    void aFailedDrillThatWaitsCanBeCancelledAndStillReturnsItsService() {
+        cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
+        ark("drill run web --yes --no-wait");
+        var since = run().since();
+        cluster.state().nodes().keySet().forEach(n -> cluster.submit(new Command.DrillReady(n, 1, since, "0.4.0")));
+        cluster.work();
+        cluster.submit(new Command.DrillStuck(since, DrillRun.Stage.RECOVERING, Message.of("no answer")));
+        assertThat(owner()).isEqualTo("node-b");
+
+        var late = new Command.CancelDrill(run().drill().id(), DrillResult.PASSED);
+        assertThat(cluster.submit(late)).isInstanceOf(SubmitResult.Refused.class);
+        assertThat(ark("drill cancel").code()).isZero();
+
+        cluster.work();
+        assertThat(cluster.state().drills().running()).isNull();
+        assertThat(owner()).isEqualTo("node-a");
     }
 
     @ParameterizedTest

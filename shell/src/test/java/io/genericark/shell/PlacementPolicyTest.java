@@ -135,6 +135,8 @@ class PlacementPolicyTest {
         cluster.submit(new Command.ReportHealth(FakeCluster.B, 1, 0, HealthVerdict.sick("disks", "/ is full")));
 
         assertThat(ark("status").out()).contains("! node-b is sick (disks: / is full)");
+        assertThat(ark("node", "list").out()).containsPattern("node-a +online").containsPattern("node-b +sick");
+        assertThat(ok("node", "show", "node-b", "-o", "json")).contains("\"state\":\"sick\"", "\"mode\":\"online\"");
         assertThat(ok("why", "web")).contains("node-b: could take it as a last resort: node-b is sick");
         assertThat(ok("why", "node-b")).contains("Next: fix that on node-b");
         assertThat(ark("switchover", "web", "--to", "node-b", "--yes").err()).contains("node-b is sick", "--force");

@@ -1,5 +1,6 @@
 package io.genericark.core.command;
 
+import io.genericark.core.drill.DrillResult;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -245,6 +246,14 @@ public sealed interface Command {
 
     record SetMode(NodeId node, NodeMode mode) implements OperatorCommand {}
 
+    /** Ends the standby or the maintenance of the node, and leaves the other as it is. */
+    record EndMode(NodeId node, NodeMode mode) implements OperatorCommand {}
+
+    /** Stops all services. None starts until {@link StartCluster}. */
+    record StopCluster() implements OperatorCommand {}
+
+    record StartCluster() implements OperatorCommand {}
+
     /** Where the node is, as operators call it; empty for no site. */
     record SetSite(NodeId node, String site) implements OperatorCommand {}
 
@@ -377,7 +386,15 @@ public sealed interface Command {
     /** @param seen the id of the newest drill that the operator has seen, so that a second copy of this command starts nothing */
     record StartDrill(DrillPlan plan, long seen) implements OperatorCommand {}
 
-    record CancelDrill(long id) implements OperatorCommand {}
+    /** @param seen the verdict that the operator has seen, so that a second copy of this command does not cut the return short */
+    record CancelDrill(long id, DrillResult seen) implements OperatorCommand {
+        /** For this state, in which a drill that is ending already ends at once. */
+        public static CancelDrill of(ClusterState state, long id) {
+            var run = state.drills().running();
+            return new CancelDrill(
+                    id, run != null && state.has(Feature.DRILLS_GIVE_BACK) ? run.verdict() : DrillResult.PASSED);
+        }
+    }
 
     /** The window of a scheduled drill is open, by the wall clock of one node. */
     record DrillDue(long id) implements Command {}

@@ -1,5 +1,7 @@
 package io.genericark.core.drill;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  * @param rtoMillis the longest outage that passes; 0 for no limit
  * @param versions of ark on each node
  * @param kits the kit of each resource of the hierarchy, with its version
+ * @param services the hierarchies that it may interrupt, as its plan has named them; empty if an earlier version has accepted it
  */
 public record Drill(
         long id,
@@ -31,14 +34,16 @@ public record Drill(
         long rtoMillis,
         SortedMap<NodeId, String> versions,
         SortedMap<Tag, String> kits,
-        List<DrillStep> steps) {
+        List<DrillStep> steps,
+ SortedSet<Tag> services) {
     public Drill {
         versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
         kits = Collections.unmodifiableSortedMap(new TreeMap<>(kits));
         steps = List.copyOf(steps);
+ services = Collections.unmodifiableSortedSet(new TreeSet<>(services));
     }
 
-    public static Drill requested(long id, DrillPlan plan, String by) {
+    public static Drill requested(long id, DrillPlan plan, String by, SortedSet<Tag> services) {
         return new Drill(
                 id,
                 plan,
@@ -50,21 +55,21 @@ public record Drill(
                 0,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.of());
+                List.of(), services);
     }
 
     public Drill begun(DrillPlan resolved, long atMillis, long rto, SortedMap<Tag, String> used) {
-        return new Drill(id, resolved, by, DrillResult.RUNNING, why, atMillis, 0, rto, versions, used, steps);
+        return new Drill(id, resolved, by, DrillResult.RUNNING, why, atMillis, 0, rto, versions, used, steps, services);
     }
 
     public Drill ended(DrillResult last, Message reason, long atMillis) {
         var began = beganMillis == 0 ? atMillis : beganMillis;
-        return new Drill(id, plan, by, last, reason, began, atMillis, rtoMillis, versions, kits, steps);
+        return new Drill(id, plan, by, last, reason, began, atMillis, rtoMillis, versions, kits, steps, services);
     }
 
     public Drill running(NodeId node, String version) {
         var all = SortedMaps.with(versions, node, version);
-        return new Drill(id, plan, by, result, why, beganMillis, endedMillis, rtoMillis, all, kits, steps);
+        return new Drill(id, plan, by, result, why, beganMillis, endedMillis, rtoMillis, all, kits, steps, services);
     }
 
     public Drill plus(DrillStep step) {
@@ -77,7 +82,7 @@ public record Drill(
     }
 
     private Drill with(List<DrillStep> next) {
-        return new Drill(id, plan, by, result, why, beganMillis, endedMillis, rtoMillis, versions, kits, next);
+        return new Drill(id, plan, by, result, why, beganMillis, endedMillis, rtoMillis, versions, kits, next, services);
     }
 
     /** Its name and result. */

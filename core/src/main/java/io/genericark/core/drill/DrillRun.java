@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The drill that runs, and its present step. No node leads it: each one does its part of what this record says.
  *
- * @param homes the node that each hierarchy had when the drill began, by its key
+ * @param homes the hierarchies that the drill has to give back, by their keys, with the node that each had before the present case
  * @param cases what is left to do; the first one is the present step
  * @param since the log index at which that became the present step, by which nodes name it
  * @param ready the nodes that are ready for it
@@ -90,6 +90,11 @@ public record DrillRun(
         return stage != Stage.WAITING && kind.test(step());
     }
 
+    /** True while a case waits to begin, so that the drill has nothing to give back. */
+    public boolean isBetweenCases() {
+        return stage == Stage.WAITING && step() != DrillCase.RETURN;
+    }
+
     /** True when a case is still to begin. */
     public boolean hasCaseLeft() {
         return verdict == DrillResult.PASSED
@@ -103,6 +108,10 @@ public record DrillRun(
 
     public DrillRun with(Drill next) {
         return new DrillRun(next, home, homes, cases, stage, since, ready, incarnation, epoch, verdict, why);
+    }
+
+    public DrillRun withHomes(SortedMap<Tag, NodeId> next) {
+        return new DrillRun(drill, home, next, cases, stage, since, ready, incarnation, epoch, verdict, why);
     }
 
     public DrillRun withReady(NodeId node) {

@@ -46,6 +46,7 @@ public final class ClusterProblems {
     /** What nodes report that needs no action, such as a weaker guard. It makes no alert, and the cluster stays ok. */
     public static List<Problem> notes(ClusterView view, LocalKnowledge local) {
         return Stream.of(
+                        ServiceProblems.notes(view.state()),
                         new ClusterProblems(view, local).machines(),
                         HealthProblems.of(view),
                         DrillProblems.notes(view.state()))

@@ -1,5 +1,7 @@
 package io.genericark.core.health;
 
+import io.genericark.core.state.Feature;
+import io.genericark.core.Severity;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
@@ -114,6 +116,9 @@ public final class ServiceProblems {
     }
 
     private Message nowhere(Hierarchy hierarchy, Placement placement) {
+        if (state.isStopped()) {
+            return Message.of("the cluster is stopped");
+        }
         var onRequest = FailoverLimits.onRequest(state, hierarchy);
         if (FailoverQuestions.isOpen(state, hierarchy)) {
             return question(
@@ -211,8 +216,20 @@ public final class ServiceProblems {
         }
     }
 
-    /** As {@code ark cluster stop} leaves it. */
+    static Stream<Problem> notes(ClusterState state) {
+        var what = Message.of("the cluster is stopped: no service starts until ark cluster start");
+        return state.isStopped()
+                ? Stream.of(new Problem(
+                        Kind.STATE, "cluster stop", Severity.INFO, state.cluster(), what, Problem.NONE, Problem.NONE))
+                : Stream.empty();
+    }
+
+    /** Before {@link Feature#EXPLICIT_MODES}, {@code ark cluster stop} puts every node into standby. */
     public static boolean isClusterStopped(ClusterState state) {
+        return state.isStopped() || isAllStandby(state);
+    }
+
+    public static boolean isAllStandby(ClusterState state) {
         return state.nodes().values().stream()
                 .allMatch(node -> node.role() == NodeRole.WITNESS || node.mode() == NodeMode.STANDBY);
     }

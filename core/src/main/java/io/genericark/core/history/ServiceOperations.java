@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * a request                                             RESTORE, REMOVE, RESTART, SWITCHOVER
  * a failure, and the hierarchy stays on its node        RECOVERY
  * a failure, and it leaves its node                     FAILOVER, unless it comes back to it
- * a node that stops or goes into standby                SWITCHOVER, or RESTART when it waits for that node
+ * a node that stops, a standby, a cluster stop          SWITCHOVER, or RESTART when it waits for that node
  * a sick node, or the time of a scheduled switchover    SWITCHOVER
  * a better node that has returned                       SWITCHBACK
  * </pre>
@@ -167,6 +167,9 @@ final class ServiceOperations {
         }
         if (now.phase() != Phase.RELEASING) {
             return now.epoch() == before.epoch() ? OperationKind.RECOVERY : OperationKind.FAILOVER;
+        }
+        if (after.isStopped()) {
+            return OperationKind.SWITCHOVER;
         }
         if (owner.equals(now.next())) {
             return OperationKind.RESTART;

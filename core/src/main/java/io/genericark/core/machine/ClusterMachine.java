@@ -1,5 +1,6 @@
 package io.genericark.core.machine;
 
+import io.genericark.core.rules.NodeModes;
 import io.genericark.core.Message;
 import io.genericark.core.Pass;
 import io.genericark.core.Safeguard;
@@ -139,7 +140,10 @@ public final class ClusterMachine {
             case Command.ClearSuspicion c -> Membership.clear(tx, c);
             case Command.ReportDeath c -> Membership.died(tx, c);
             case Command.ConfirmLost c -> Membership.confirmLost(tx, c);
-            case Command.SetMode c -> Membership.setMode(tx, c);
+            case Command.SetMode c -> NodeModes.set(tx, c);
+            case Command.EndMode c -> NodeModes.end(tx, c);
+            case Command.StopCluster _ -> NodeModes.stopCluster(tx);
+            case Command.StartCluster _ -> NodeModes.startCluster(tx);
             case Command.SetSite c -> PlacementCommands.setSite(tx, c);
             case Command.ReportNode c -> Membership.report(tx, c);
             case Command.ReportHealth c -> Handovers.report(tx, c);

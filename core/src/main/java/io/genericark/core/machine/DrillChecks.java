@@ -1,5 +1,13 @@
 package io.genericark.core.machine;
 
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.Collections;
+import java.util.Collection;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.rules.ColocationConstraints;
+import io.genericark.core.drill.Drill;
 import io.genericark.core.Message;
 import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
@@ -115,6 +123,39 @@ public final class DrillChecks {
                 state, placement -> placement.owner() != null && mayLose(state, kind, home, placement.owner()));
     }
 
+    /** The hierarchies that this plan may interrupt: its own, those of a node that it may lose, and the neighbours of both. */
+    public static List<Hierarchy> involved(ClusterState state, DrillPlan plan) {
+        var moved = new TreeSet<>(Set.of(Hierarchies.of(state, plan.tag()).key()));
+        var home = state.placementOf(plan.tag()).owner();
+        if (home != null) {
+            plan.cases().forEach(kind -> affected(state, kind, home).forEach(each -> moved.add(each.key())));
+        }
+        return Hierarchies.withPlacement(state, placement -> placement.phase() == Phase.PLACED).stream()
+                .filter(each -> !Collections.disjoint(ColocationConstraints.movers(state, each), moved))
+                .toList();
+    }
+
+    /** Names a hierarchy that the drill may interrupt by now, although its plan has not said so. */
+    static Optional<Message> unnamed(ClusterState state, Drill drill) {
+        return involved(state, drill.plan()).stream()
+                .filter(each -> !drill.services().isEmpty()
+                        && !each.members().contains(drill.plan().tag())
+                        && Collections.disjoint(each.members(), drill.services()))
+                .findFirst()
+                .map(each -> Message.of("it may interrupt {} by now, which its plan did not name", each.name()));
+    }
+
+    /** The nodes of the hierarchies that the drill will give back. */
+    static SortedMap<Tag, NodeId> homes(ClusterState state, DrillPlan plan) {
+        var hierarchies = state.has(Feature.DRILLS_GIVE_BACK)
+                ? involved(state, plan).stream().map(Hierarchy::key)
+                : state.placements().keySet().stream().filter(key -> isServed(state, key));
+        var homes = new TreeMap<Tag, NodeId>();
+        hierarchies.forEach(key ->
+                homes.put(key, Objects.requireNonNull(state.placementOf(key).owner())));
+        return homes;
+    }
+
     static boolean mayLose(ClusterState state, DrillCase kind, NodeId home, NodeId node) {
         return kind.losesNode() && (node.equals(home) || (kind == DrillCase.CUT_HEARTBEATS && state.store() != null));
     }
@@ -128,27 +169,41 @@ public final class DrillChecks {
     }
 
     private static Optional<Message> unsettledNode(ClusterState state) {
-        var holder = state.store() == null ? null : state.store().holder();
-        return state.nodes().values().stream()
+        return unsettled(state.nodes().values()).or(() -> takenVote(state));
+    }
+
+    static Optional<Message> unsettled(Collection<ClusterNode> nodes) {
+        return nodes.stream()
                 .filter(node -> node.presence() != MembershipState.JOINED
                         || !node.suspectedBy().isEmpty())
                 .findFirst()
-                .map(node -> Message.of("{} does not take part. Next: ark why {}", node.id(), node.id()))
-                .or(() -> Optional.ofNullable(holder).map(node -> Message.of("{} has the vote of the store", node)));
+                .map(node -> Message.of("{} does not take part. Next: ark why {}", node.id(), node.id()));
+    }
+
+    static Optional<Message> takenVote(ClusterState state) {
+        return Optional.ofNullable(state.store() == null ? null : state.store().holder())
+                .map(node -> Message.of("{} has the vote of the store", node));
     }
 
     /** What the present step still waits for; empty when it can begin. */
     public static Optional<Message> awaited(ClusterState state, DrillRun run) {
+        if (run.step() == DrillCase.RETURN && state.has(Feature.DRILLS_GIVE_BACK)) {
+            return DrillReturn.awaited(state, run);
+        }
         var obstacle = run.step() == DrillCase.RETURN
                 ? unsettledNode(state).or(() -> noWayBack(state, run))
                 : obstacle(state, run.plan()).or(() -> elsewhere(state, run));
-        return obstacle.or(() -> state.nodes().keySet().stream()
-                .filter(node -> !run.ready().contains(node))
-                .findFirst()
-                .map(node -> Message.of("{} is not ready", node)));
+        return obstacle.or(() -> unready(run, state.nodes().values()));
     }
 
-    /** A hierarchy that is away need not be in service there: its return may be what helps. */
+    static Optional<Message> unready(DrillRun run, Collection<ClusterNode> nodes) {
+        return nodes.stream()
+                .filter(node -> !run.ready().contains(node.id()))
+                .findFirst()
+                .map(node -> Message.of("{} is not ready", node.id()));
+    }
+
+    /** Before {@link Feature#DRILLS_GIVE_BACK}, the return waits for every hierarchy that is not away. */
     private static Optional<Message> noWayBack(ClusterState state, DrillRun run) {
         for (var home : run.homes().entrySet()) {
             var hierarchy = Hierarchies.of(state, home.getKey());
@@ -166,27 +221,33 @@ public final class DrillChecks {
         return Optional.empty();
     }
 
-    /** Names the first hierarchy that another node has than before the drill. */
+    /** Names the first hierarchy that is not back. */
     static Optional<Message> elsewhere(ClusterState state, DrillRun run) {
-        return displaced(state, run).entrySet().stream().findFirst().map(home -> {
+        return DrillReturn.displaced(state, run).entrySet().stream().findFirst().map(home -> {
             var name = Hierarchies.of(state, home.getKey()).name();
             return Message.of(MessageCode.NOT_BACK_AFTER_DRILL, name, home.getValue(), name, home.getValue());
         });
     }
 
-    /** The homes of the hierarchies that are placed on other nodes. */
-    static SortedMap<Tag, NodeId> displaced(ClusterState state, DrillRun run) {
-        var homes = new TreeMap<>(run.homes());
-        homes.entrySet().removeIf(home -> {
-            var placement = state.placementOf(home.getKey());
-            return placement.phase() != Phase.PLACED || home.getValue().equals(placement.owner());
-        });
-        return homes;
-    }
-
-    /** True when everything that was in service before the drill is in service, on any node. */
+    /** True when all hierarchies of the drill are in service, on any node. */
     public static boolean isServed(ClusterState state, DrillRun run) {
         return run.homes().keySet().stream().allMatch(tag -> isServed(state, tag));
+    }
+
+    /** Names a hierarchy that has to be in service before the present step is over. A neighbour without a node waits for the return. */
+    public static Optional<Message> outage(ClusterState state, DrillRun run) {
+        var excuses = state.has(Feature.DRILLS_GIVE_BACK) && run.step() != DrillCase.RETURN;
+        return run.homes().entrySet().stream()
+                .filter(home -> !isServed(state, home.getKey())
+                        && !(excuses && isShutOut(state, Hierarchies.of(state, home.getKey()), home.getValue())))
+                .findFirst()
+                .map(home -> Hierarchies.of(state, home.getKey()).name())
+                .map(name -> Message.of("{} is not in service. Next: ark why {}", name, name));
+    }
+
+    private static boolean isShutOut(ClusterState state, Hierarchy hierarchy, NodeId home) {
+        return state.placementOf(hierarchy.key()).phase() == Phase.OUT
+                && ColocationConstraints.obstacle(state, hierarchy, home) != null;
     }
 
     public static boolean isServed(ClusterState state, Tag tag) {

@@ -1,5 +1,7 @@
 package io.genericark.core.machine;
 
+import java.util.TreeSet;
+import io.genericark.core.state.Feature;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -42,7 +44,11 @@ final class DrillCommands {
         if (obstacle.isPresent()) {
             throw RejectedException.because(obstacle.get());
         }
-        var drill = Drill.requested(tx.index, plan, tx.askedBy);
+        var services = new TreeSet<Tag>();
+        if (tx.has(Feature.DRILLS_GIVE_BACK)) {
+            DrillChecks.involved(tx.before, plan).forEach(each -> services.add(each.name()));
+        }
+        var drill = Drill.requested(tx.index, plan, tx.askedBy, services);
         tx.drills = tx.drills.requested(drill);
         if (plan.isScheduled()) {
             tx.say(Severity.INFO, plan.tag(), drill.headline());
@@ -57,6 +63,7 @@ final class DrillCommands {
                 .filter(each -> each.result() == DrillResult.SCHEDULED && tx.drills.running() == null)
                 .orElseThrow(() -> over(c.id()));
         DrillChecks.obstacle(tx.before, drill.plan())
+                .or(() -> DrillChecks.unnamed(tx.before, drill))
                 .ifPresentOrElse(why -> DrillProgress.end(tx, drill, DrillResult.REFUSED, why), () -> begin(tx, drill));
     }
 
@@ -69,16 +76,10 @@ final class DrillCommands {
             var kit = ResourceCommands.known(tx, member).kit();
             kits.put(member, served == null ? kit : kit + " " + served.kit().text());
         }
-        var homes = new TreeMap<Tag, NodeId>();
-        state.placements().forEach((key, placement) -> {
-            if (placement.owner() != null && DrillChecks.isServed(state, key)) {
-                homes.put(key, placement.owner());
-            }
-        });
         var drill = requested.begun(
                 DrillChecks.resolved(state, requested.plan()), tx.atMillis, DrillChecks.rtoMillis(state, tag), kits);
         var home = Objects.requireNonNull(state.placementOf(tag).owner());
-        tx.drills = tx.drills.with(DrillRun.of(drill, home, homes, tx.index));
+        tx.drills = tx.drills.with(DrillRun.of(drill, home, DrillChecks.homes(state, drill.plan()), tx.index));
         tx.say(Severity.INFO, tag, drill.headline());
     }
 
@@ -87,7 +88,12 @@ final class DrillCommands {
             throw RejectedException.notFound("there is no drill {}. Next: ark drill", c.id());
         }
         var why = Message.of("{} has asked for that", tx.askedBy);
-        stop(tx, c.id(), DrillResult.CANCELLED, why);
+        var run = tx.drills.running();
+        if (run != null && run.drill().id() == c.id() && run.verdict() != DrillResult.PASSED && c.seen() != DrillResult.PASSED) {
+            new DrillProgress(tx, run).endAtOnce(DrillResult.CANCELLED, Message.of("{} has ended it at once", tx.askedBy));
+        } else {
+            stop(tx, c.id(), DrillResult.CANCELLED, why);
+        }
     }
 
     static void windowClosed(ClusterTransaction tx, Command.DrillWindowClosed c) {
@@ -129,7 +135,7 @@ final class DrillCommands {
 
     static void measured(ClusterTransaction tx, Command.DrillMeasured c) {
         var run = at(tx, c.since(), DrillRun.Stage.RECOVERING);
-        if (!DrillChecks.isServed(tx.before, run)) {
+        if (DrillChecks.outage(tx.before, run).isPresent()) {
             throw over(run.drill().id());
         }
         new DrillProgress(tx, run).measured(c);

@@ -1,5 +1,10 @@
 package io.genericark.core.machine;
 
+import java.util.stream.Stream;
+import java.util.function.BiPredicate;
+import io.genericark.core.state.Feature;
+import io.genericark.core.SortedMaps;
+import io.genericark.core.Safeguard;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
@@ -33,18 +38,23 @@ import java.util.Set;
  * INJECTING    the resource has failed, or the node is lost      RECOVERING
  * RECOVERING   the observer has measured the outage              WAITING for the next step
  * any          it goes wrong, or takes too long                  no further case; the services return
- * any          a real failure, or an operator's command          aborted at once; nothing more is moved
+ * any          a real failure or a command gets in its way       aborted: the fault ends, and the services return
  * </pre>
+ *
+ * {@link DrillReturn} says which services return. Before {@link Feature#DRILLS_GIVE_BACK}, every failure and every command aborts a drill,
+ * and nothing returns then.
  */
 final class DrillProgress {
     private final ClusterTransaction tx;
     private final Tag tag;
+    private final boolean givesBack;
     private DrillRun run;
 
     DrillProgress(ClusterTransaction tx, DrillRun run) {
         this.tx = tx;
         this.run = run;
         tag = run.plan().tag();
+        givesBack = tx.has(Feature.DRILLS_GIVE_BACK);
     }
 
     /** After the scheduler has settled what follows from this command. */
@@ -63,52 +73,114 @@ final class DrillProgress {
 
     private void follow(Command command) {
         var state = tx.state();
-        var disturbance = intervention(command).or(() -> realFailure(state));
+        var disturbance = Stream.of(intervention(command), lostNode(state), realFailure(state))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .or(() -> run.isBetweenCases() ? DrillChecks.unnamed(state, run.drill()) : Optional.empty());
         if (disturbance.isPresent()) {
             judge(DrillResult.ABORTED, disturbance.get());
-            end();
-            return;
+            if (!givesBack || run.isBetweenCases()) {
+                end();
+                return;
+            }
+            if (run.step() != DrillCase.RETURN) {
+                tx.info(tag, "drill {} begins no further case: {}", run.drill().id(), disturbance.get());
+                forgetInjectedFailure();
+                keep(run.awaiting(List.of(DrillCase.RETURN), tx.index));
+            }
         }
         run.homes().keySet().forEach(key -> noteFailures(state, key));
         if (run.stage() == DrillRun.Stage.WAITING) {
-            if (DrillChecks.awaited(state, run).isEmpty()) {
-                beginStep(state);
+            if (state.isStopped() || DrillChecks.awaited(tx.state(), run).isEmpty()) {
+                beginStep(tx.state());
             }
         } else if (run.stage() == DrillRun.Stage.INJECTING && shows(state)) {
             keep(run.recovering());
+        } else if (givesBack && run.step() == DrillCase.RETURN) {
+            followReturn();
         }
     }
 
-    /** A replicated disk submits {@code OutdateData} by itself when its peer is gone. */
+    /** A neighbour can return only after the hierarchy that has pushed it away. No observer may be left to end the step. */
+    private void followReturn() {
+        giveBack((key, home) -> !hasFailedOn(key, home) && !DrillReturn.isPossible(tx.before, key, home));
+        var isMeasured = run.verdict() != DrillResult.ABORTED
+                && run.ready().contains(run.plan().from())
+                && isHeld(tx.state());
+        if (!isMeasured && DrillChecks.isServed(tx.state(), run)) {
+            passStep();
+            end();
+        }
+    }
+
+    /** Takes what an operator has decided about out of the drill. A replicated disk submits {@code OutdateData} by itself. */
     private Optional<Message> intervention(Command command) {
         var isOwn = command instanceof Command.StartDrill
                 || command instanceof Command.CancelDrill
                 || command instanceof Command.OutdateData;
-        if (command instanceof Command.SwitchoverDue) {
-            return Optional.of(Message.of("a scheduled switchover has come due"));
+        var isDue = command instanceof Command.SwitchoverDue;
+        if (isOwn || !(isDue || command instanceof Command.OperatorCommand)) {
+            return Optional.empty();
         }
-        return command instanceof Command.OperatorCommand && !isOwn
-                ? Optional.of(Message.of(
-                        "an operator has intervened ({})",
-                        tx.events().isEmpty()
-                                ? command.getClass().getSimpleName()
-                                : tx.events().getFirst().message()))
-                : Optional.empty();
-    }
-
-    /** A node or a resource that fails although no step has touched it. */
-    private Optional<Message> realFailure(ClusterState state) {
-        for (var before : tx.before.nodes().values()) {
-            var isMeant = run.isIn(kind -> DrillChecks.mayLose(state, kind, run.home(), before.id()));
-            if (hasGone(state, before) && !isMeant) {
-                return Optional.of(
-                        Message.of("{} has left the cluster, and the drill did not cause that", before.id()));
+        if (givesBack) {
+            var wasHeld = isHeld(tx.before);
+            keep(run.withHomes(DrillReturn.homesAfter(tx, run, command)));
+            if (!wasHeld || isHeld(tx.state())) {
+                return Optional.empty();
             }
         }
-        return run.homes().keySet().stream()
-                .filter(key -> !isTouched(state, key))
-                .flatMap(key -> newFailure(state, key).stream())
-                .findFirst();
+        return Optional.of(
+                isDue
+                        ? Message.of("a scheduled switchover has come due")
+                        : Message.of(
+                                "an operator has intervened ({})",
+                                tx.events().isEmpty()
+                                        ? command.getClass().getSimpleName()
+                                        : tx.events().getFirst().message()));
+    }
+
+    /** True while the resource of the drill is wanted, and the drill has to give it back. */
+    private boolean isHeld(ClusterState state) {
+        var resource = state.resources().get(tag);
+        return resource != null
+                && resource.wanted()
+                && run.homes().containsKey(Hierarchies.of(state, tag).key());
+    }
+
+    /** A node that goes although no step has touched it. That matters to a fault, and to a move from or to that node. */
+    private Optional<Message> lostNode(ClusterState state) {
+        return tx.before.nodes().values().stream()
+                .filter(before -> hasGone(state, before))
+                .map(ClusterNode::id)
+                .filter(id -> !run.isIn(kind -> DrillChecks.mayLose(state, kind, run.home(), id)))
+                .filter(id -> !givesBack
+                        || run.hasCaseLeft()
+                        || (run.step() != DrillCase.SWITCHOVER && run.step() != DrillCase.RETURN)
+                        || id.equals(run.home())
+                        || id.equals(run.plan().from())
+                        || id.equals(run.plan().to())
+                        || id.equals(tx.before.placementOf(tag).owner()))
+                .findFirst()
+                .map(id -> Message.of("{} has left the cluster, and the drill did not cause that", id));
+    }
+
+    /** A resource that fails although no step has touched it. If that happens at its home, the drill does not bring it back there. */
+    private Optional<Message> realFailure(ClusterState state) {
+        Optional<Message> found = Optional.empty();
+        for (var home : run.homes().entrySet()) {
+            var key = home.getKey();
+            var failure = isTouched(state, key) ? Optional.<Message>empty() : newFailure(state, key);
+            if (found.isEmpty()
+                    && (!givesBack || Hierarchies.of(state, key).members().contains(tag))) {
+                found = failure;
+            }
+            if (givesBack
+                    && failure.isPresent()
+                    && home.getValue().equals(tx.before.placementOf(key).owner())) {
+                keep(run.withHomes(SortedMaps.without(run.homes(), key)));
+            }
+        }
+        return found;
     }
 
     /** After a failed step, a hierarchy may still be on its way from node to node. */
@@ -178,24 +250,56 @@ final class DrillProgress {
 
     private void beginStep(ClusterState state) {
         var kind = run.step();
-        var displaced = DrillChecks.displaced(state, run);
+        var displaced = DrillReturn.displaced(state, run);
         if (kind == DrillCase.RETURN && displaced.isEmpty()) {
             nextStep();
             return;
         }
+        if (kind == DrillCase.RETURN && !tx.keeps(Safeguard.DRILL_RETURNS_DESPITE_OUTAGE) && !DrillChecks.isServed(state, run)) {
+            end();
+            return;
+        }
+        if (givesBack && kind != DrillCase.RETURN) {
+            keep(run.withHomes(DrillChecks.homes(state, run.plan())));
+        }
         var placement = state.placementOf(tag);
-        var owner = Objects.requireNonNull(placement.owner());
+        var owner = Objects.requireNonNullElse(placement.owner(), run.home());
         keep(run.with(run.drill().plus(DrillStep.begun(kind, owner, tx.atMillis)))
                 .injecting(placement.incarnation(), placement.epoch()));
         tx.info(tag, "drill {} begins the step {} on {}", run.drill().id(), kind.word(), owner);
         if (kind == DrillCase.SWITCHOVER) {
             move(tag, Objects.requireNonNull(run.plan().to()));
+            keep(run.recovering());
         } else if (kind == DrillCase.RETURN) {
-            displaced.forEach((key, home) -> move(Hierarchies.of(state, key).name(), home));
+            if (givesBack) {
+                giveBack((_, _) -> true);
+            } else {
+                displaced.forEach((key, home) -> move(Hierarchies.of(state, key).name(), home));
+            }
+            keep(run.recovering());
         }
     }
 
-    /** A refusal must not undo the command that happens to be applied. A hierarchy that follows another one is refused, and follows. */
+    /** Moves the chosen ones of those that can return now. */
+    private void giveBack(BiPredicate<Tag, NodeId> isChosen) {
+        DrillReturn.displaced(tx.state(), run).forEach((key, home) -> {
+            var state = tx.state();
+            if (!DrillReturn.isPossible(state, key, home) || !isChosen.test(key, home)) {
+                return;
+            }
+            if (state.placementOf(key).phase() == Phase.OUT) {
+                DrillReturn.restore(tx, Hierarchies.of(state, key), home);
+            } else {
+                move(Hierarchies.of(state, key).name(), home);
+            }
+        });
+    }
+
+    private boolean hasFailedOn(Tag key, NodeId node) {
+        return tx.state().placementOf(key).failedOn().containsKey(node);
+    }
+
+    /** A refusal must not undo the command that happens to be applied. */
     private void move(Tag name, NodeId to) {
         try {
             ServiceCommands.switchover(
@@ -205,14 +309,13 @@ final class DrillProgress {
         } catch (RejectedException refused) {
             keep(run.with(run.drill().withLast(step -> step.noting(refused.refusal.message()))));
         }
-        keep(run.recovering());
     }
 
     void measured(Command.DrillMeasured measurement) {
         var outageMillis = measurement.outageMillis();
         var state = tx.state();
         var placement = state.placementOf(tag);
-        var owner = Objects.requireNonNull(placement.owner());
+        var owner = Objects.requireNonNullElse(placement.owner(), run.home());
         keep(run.with(run.drill().withLast(step -> step.measured(owner, outageMillis))));
         if (measurement.confidence() == Command.DrillMeasured.Confidence.DOUBTFUL) {
             var doubt = Message.of(
@@ -223,9 +326,13 @@ final class DrillProgress {
         if (step.result() == DrillResult.RUNNING) {
             flaw(state, owner, outageMillis).ifPresent(why -> judge(DrillResult.FAILED, why));
         }
-        keep(run.with(run.drill().withLast(last -> last.judged(DrillResult.PASSED, last.note()))));
+        passStep();
         tx.info(tag, "drill {}: {}", run.drill().id(), step.message());
         nextStep();
+    }
+
+    private void passStep() {
+        keep(run.with(run.drill().withLast(last -> last.judged(DrillResult.PASSED, last.note()))));
     }
 
     private Optional<Message> flaw(ClusterState state, NodeId owner, long outageMillis) {
@@ -250,12 +357,23 @@ final class DrillProgress {
 
     /** A node has an objection, or the time of the stage is over. */
     void stuck(Message why) {
-        judge(run.isPreparing() ? DrillResult.REFUSED : DrillResult.FAILED, why);
+        var result = run.isPreparing() ? DrillResult.REFUSED : DrillResult.FAILED;
         if (run.stage() == DrillRun.Stage.WAITING) {
-            end();
+            endAtOnce(givesBack && run.verdict() == DrillResult.ABORTED ? DrillResult.ABORTED : result, why);
         } else {
+            judge(result, why);
             nextStep();
         }
+    }
+
+    /** Waits for nothing more, but still moves back what can return now. */
+    void endAtOnce(DrillResult result, Message why) {
+        judge(result, why);
+        forgetInjectedFailure();
+        if (givesBack && !run.isBetweenCases()) {
+            giveBack((key, home) -> !hasFailedOn(key, home));
+        }
+        end();
     }
 
     private void nextStep() {

@@ -103,6 +103,9 @@ public final class Candidates {
         if (node.role() == NodeRole.WITNESS) {
             return Message.of("it is a witness");
         }
+        if (state.isStopped()) {
+            return Message.of("the cluster is stopped");
+        }
         if (node.presence() != MembershipState.JOINED) {
             return Message.of("it is " + node.presence().name().toLowerCase(Locale.ROOT));
         }

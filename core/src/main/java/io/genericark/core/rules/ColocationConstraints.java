@@ -113,10 +113,15 @@ public final class ColocationConstraints {
                 || state.policies().rules().colocations().isEmpty()) {
             return new TreeSet<>();
         }
-        var movers = reached(state, hierarchy, ColocationConstraints::mandatory);
+        var movers = movers(state, hierarchy);
         movers.removeIf(key -> Collections.disjoint(
                 binding(state, Hierarchies.of(state, key), Colocation::neverWith), hierarchy.members()));
         return movers;
+    }
+
+    /** The keys of this hierarchy and of all whose move may stop it. */
+    public static SortedSet<Tag> movers(ClusterState state, Hierarchy hierarchy) {
+        return reached(state, hierarchy, ColocationConstraints::mandatory);
     }
 
     private static SortedSet<Tag> mandatory(Colocation colocation) {

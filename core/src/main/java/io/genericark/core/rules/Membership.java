@@ -283,28 +283,6 @@ public final class Membership {
         tx.say(Severity.ERROR, node.id(), Message.of(MessageCode.NODE_LOST, node.id(), why));
     }
 
-    public static void setMode(ClusterTransaction tx, Command.SetMode set) {
-        var node = known(tx, set.node());
-        if (node.mode() == set.mode()) {
-            throw RejectedException.stale("{} is {} already", set.node(), words(tx, set));
-        }
-        if (node.mode() == NodeMode.STANDBY && set.mode() == NodeMode.MAINTENANCE) {
-            throw RejectedException.because(
-                    "{} is in standby, so it has no resources to keep. Next: ark node resume {}",
-                    set.node(),
-                    set.node());
-        }
-        tx.node(node.with(set.mode()));
-        tx.say(Severity.INFO, set.node(), Message.of(MessageCode.NODE_MODE_CHANGED, set.node(), words(tx, set)));
-        if (set.mode() == NodeMode.MAINTENANCE) {
-            UnprotectedServices.tellQuorum(tx, set.node());
-        }
-        if (node.mode() == NodeMode.MAINTENANCE) {
-            Maintenance.ended(tx, set.node());
-            UnprotectedServices.tellRest(tx, set.node());
-        }
-    }
-
     /** Accepted from a node that is lost or has not joined, too: its problems may be what keeps it from joining. */
     public static void report(ClusterTransaction tx, Command.ReportNode c) {
         var node = known(tx, c.node());
@@ -333,20 +311,6 @@ public final class Membership {
         return reported.stream()
                 .filter(each -> each.severity() != Severity.INFO || !tx.has(Feature.NODE_NOTES))
                 .toList();
-    }
-
-    private static Message words(ClusterTransaction tx, Command.SetMode set) {
-        return Message.of(
-                switch (set.mode()) {
-                    case ONLINE -> "online";
-                    case STANDBY -> "in standby: it hands over its resources and gets no new ones";
-                    case MAINTENANCE ->
-                        tx.kits.canLeaveRunning(set.node())
-                                ? "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
-                                        + " stopped there, they keep running, unprotected until it is started again"
-                                : "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
-                                        + " stopped there, Windows stops them, too";
-                });
     }
 
     public static ClusterNode known(ClusterTransaction tx, NodeId id) {

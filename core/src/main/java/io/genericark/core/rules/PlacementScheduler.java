@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * OUT        -          something wanted, failed on every candidate   waits for TryAgain ({@link PlacementRetries})
  * PLACED     is gone    its incarnation is lost, left or replaced     OUT, and on as above
  * PLACED     current    nothing wanted / owner leaving or standby     RELEASING
+ * PLACED     current    the cluster is stopped                        RELEASING, and then no node is a candidate
  * PLACED     current    its neighbours have changed                   RELEASING ({@link ColocationConstraints})
  * PLACED     current    it is sick, and a healthy node can take it    RELEASING towards that one ({@link Handovers})
  * PLACED     current    a better node has returned                    RELEASING towards it ({@link AutomaticSwitchback})
@@ -126,6 +127,10 @@ public final class PlacementScheduler {
         var owner = tx.node(Objects.requireNonNull(placement.owner()));
         if (!hierarchy.isAnyWanted(tx.resources)) {
             release(tx, hierarchy, null, Message.of("removed on request"));
+        } else if (tx.reconfiguration.stopped()) {
+            FailoverLimits.requested(tx, hierarchy);
+            var keeper = owner.mode() == NodeMode.MAINTENANCE ? owner.id() : null;
+            release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
         } else if (owner.presence() == MembershipState.LEAVING) {
             stopWith(tx, hierarchy, owner.id());
         } else if (owner.mode() == NodeMode.STANDBY) {
@@ -307,6 +312,15 @@ public final class PlacementScheduler {
             return;
         }
         var name = hierarchy.name();
+        if (tx.reconfiguration.stopped()) {
+            tx.warning(
+                    name,
+                    "{} is not in service on any node: {}. Next: {}",
+                    name,
+                    Message.of("the cluster is stopped"),
+                    Message.of("ark cluster start"));
+            return;
+        }
         var obstacles = obstacles(tx.state(), hierarchy, placement);
         if (onRequest.isPresent()) {
             FailoverLimits.sayWaiting(tx, hierarchy, obstacles, onRequest.get());

@@ -88,7 +88,7 @@ public final class Recovery {
         }
         tx.node(tx.node(survivor).with(MembershipState.LEFT, why, tx.atMillis).having(List.of()));
         tx.store = null;
-        tx.reconfiguration = Reconfiguration.NONE;
+        tx.reconfiguration = tx.reconfiguration.stopped() ? Reconfiguration.NONE.withStop() : Reconfiguration.NONE;
         if (tx.fencing != null) {
             tx.fencing = new Fencing(tx.fencing.settings(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         }

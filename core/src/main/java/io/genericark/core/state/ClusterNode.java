@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  * @param suspicions the latest suspicion or clear of each voter about this incarnation
  * @param problems problems that the node found on its machine, whatever resource they affect
  * @param leftovers what it could not release
+ * @param afterStandby its mode when a standby ends: a maintenance that began before goes on
  */
 public record ClusterNode(
         NodeId id,
@@ -33,7 +34,8 @@ public record ClusterNode(
         SortedMap<Tag, UnreleasedResource> leftovers,
         Message cause,
         long sinceMillis,
-        NodeHealth health) {
+        NodeHealth health,
+        NodeMode afterStandby) {
 
     public ClusterNode {
         leftovers = Collections.unmodifiableSortedMap(new TreeMap<>(leftovers));
@@ -54,7 +56,8 @@ public record ClusterNode(
                 new TreeMap<>(),
                 Message.of(""),
                 0,
-                NodeHealth.NONE);
+                NodeHealth.NONE,
+ NodeMode.ONLINE);
     }
 
     /** True when exactly this incarnation may act. */
@@ -90,8 +93,11 @@ public record ClusterNode(
         });
     }
 
-    public ClusterNode with(NodeMode next) {
-        return changed(copy -> copy.mode = next);
+    public ClusterNode with(NodeMode next, NodeMode nextAfterStandby) {
+        return changed(copy -> {
+            copy.mode = next;
+            copy.afterStandby = nextAfterStandby;
+        });
     }
 
     public ClusterNode with(NodeId author, Suspicion word) {
@@ -140,7 +146,8 @@ public record ClusterNode(
                 copy.leftovers,
                 copy.cause,
                 copy.sinceMillis,
-                copy.health);
+                copy.health,
+ copy.afterStandby);
     }
 
     /** The components, to be changed by name. */
@@ -157,5 +164,6 @@ public record ClusterNode(
         private Message cause = cause();
         private long sinceMillis = sinceMillis();
         private NodeHealth health = health();
+        private NodeMode afterStandby = afterStandby();
     }
 }

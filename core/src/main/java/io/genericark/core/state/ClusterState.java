@@ -126,6 +126,11 @@ public record ClusterState(
         return feature.existsAt(formatLevel);
     }
 
+    /** True while an operator has stopped all services. */
+    public boolean isStopped() {
+        return reconfiguration.stopped();
+    }
+
     public boolean isFormed() {
         return !cluster.isEmpty();
     }

@@ -79,6 +79,12 @@ public enum Feature {
     /** The log and its snapshots have the codes of messages, in place of the sentences that 0.3.0 recognizes. */
     MESSAGE_CODES(7),
 
+    /** A drill names the services that it may interrupt, ignores all others, and gives them back however it ends. */
+    DRILLS_GIVE_BACK(7),
+
+    /** The stop of the cluster is stored, and standby and maintenance end separately. */
+    EXPLICIT_MODES(7),
+
     /** A primary reports what its standbys have applied. */
     REPLAY_POSITIONS(7),
     ;

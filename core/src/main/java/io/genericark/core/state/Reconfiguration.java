@@ -17,14 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param addresses where nodes are reached; a node that is missing here is reached as the configuration says
  * @param store a store that does not vote yet; null when there is none
  * @param removedStandbys the resources whose last standby was removed from the cluster, with that node
+ * @param stopped true from {@code ark cluster stop} until {@code ark cluster start}
  */
 public record Reconfiguration(
         @Nullable TimingChange timing,
         @Nullable NodeChange nodes,
         SortedMap<NodeId, NodeAddress> addresses,
         @Nullable StoreChange store,
-        SortedMap<Tag, NodeId> removedStandbys) {
-    public static final Reconfiguration NONE = new Reconfiguration(null, null, new TreeMap<>(), null, new TreeMap<>());
+        SortedMap<Tag, NodeId> removedStandbys,
+ boolean stopped) {
+    public static final Reconfiguration NONE = new Reconfiguration(null, null, new TreeMap<>(), null, new TreeMap<>(), false);
 
     public Reconfiguration {
         addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
@@ -32,23 +34,31 @@ public record Reconfiguration(
     }
 
     public Reconfiguration withTiming(@Nullable TimingChange next) {
-        return new Reconfiguration(next, nodes, addresses, store, removedStandbys);
+        return new Reconfiguration(next, nodes, addresses, store, removedStandbys, stopped);
     }
 
     public Reconfiguration withNodes(@Nullable NodeChange next) {
-        return new Reconfiguration(timing, next, addresses, store, removedStandbys);
+        return new Reconfiguration(timing, next, addresses, store, removedStandbys, stopped);
     }
 
     public Reconfiguration withAddresses(Map<NodeId, NodeAddress> next) {
-        return new Reconfiguration(timing, nodes, new TreeMap<>(next), store, removedStandbys);
+        return new Reconfiguration(timing, nodes, new TreeMap<>(next), store, removedStandbys, stopped);
     }
 
     public Reconfiguration withStore(@Nullable StoreChange next) {
-        return new Reconfiguration(timing, nodes, addresses, next, removedStandbys);
+        return new Reconfiguration(timing, nodes, addresses, next, removedStandbys, stopped);
     }
 
     public Reconfiguration withRemovedStandbys(SortedMap<Tag, NodeId> next) {
-        return new Reconfiguration(timing, nodes, addresses, store, next);
+        return new Reconfiguration(timing, nodes, addresses, store, next, stopped);
+    }
+
+    public Reconfiguration withStop() {
+        return new Reconfiguration(timing, nodes, addresses, store, removedStandbys, true);
+    }
+
+    public Reconfiguration withoutStop() {
+        return new Reconfiguration(timing, nodes, addresses, store, removedStandbys, false);
     }
 
     /** What a voter's promises must cover, when this timing applies. */

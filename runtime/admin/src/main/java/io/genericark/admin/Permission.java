@@ -123,6 +123,9 @@ public enum Permission {
             case Command.ClearFailures _ -> OPERATE;
             case Command.AnswerFailover _ -> OPERATE;
             case Command.SetMode _ -> OPERATE;
+            case Command.EndMode _ -> OPERATE;
+            case Command.StopCluster _ -> OPERATE;
+            case Command.StartCluster _ -> OPERATE;
             case Command.SetMonitoring _ -> OPERATE;
 
             // a wrong one of these runs a service twice, or loses data

@@ -1,5 +1,6 @@
 package io.genericark.audit;
 
+import io.genericark.core.state.NodeMode;
 import io.genericark.core.command.Command;
 import io.genericark.core.drill.DrillCase;
 import io.genericark.core.kit.KitOverride;
@@ -23,6 +24,10 @@ public final class CommandDescription {
             case Command.ConfirmReleased c ->
                 "confirm that nothing of " + names(c.tags()) + " runs on " + c.node() + " any more";
             case Command.SetMode c -> "set " + c.node() + " to " + lower(c.mode());
+            case Command.EndMode c ->
+                (c.mode() == NodeMode.STANDBY ? "end the standby of " : "end the maintenance of ") + c.node();
+            case Command.StopCluster _ -> "stop the cluster";
+            case Command.StartCluster _ -> "start the cluster";
             case Command.SetSite c ->
                 c.site().isEmpty()
                         ? "remove the site of " + c.node()

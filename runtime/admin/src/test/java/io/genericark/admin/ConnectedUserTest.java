@@ -1,5 +1,6 @@
 package io.genericark.admin;
 
+import io.genericark.core.drill.DrillResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.audit.Requester;
@@ -104,6 +105,9 @@ class ConnectedUserTest implements AdminService {
                         new Command.ClearFailures(WEB),
                         new Command.AnswerFailover(WEB, FailoverAnswer.APPROVE),
                         new Command.SetMode(A, NodeMode.STANDBY),
+ new Command.EndMode(A, NodeMode.STANDBY),
+ new Command.StopCluster(),
+ new Command.StartCluster(),
                         new Command.SetMonitoring(WEB, Monitoring.MAINTENANCE))
                 .map(ConnectedUserTest::submit)
                 .toList();
@@ -127,7 +131,7 @@ class ConnectedUserTest implements AdminService {
                 new Command.Restore(WEB, A, KitOverride.KITS),
                 new Command.Switchover(WEB, A, "", KitOverride.KITS),
                 new Command.ScheduleSwitchover(WEB, A, 1, "03:00", "", KitOverride.KITS),
-                new Command.CancelDrill(1),
+                new Command.CancelDrill(1, DrillResult.PASSED),
                 new Command.ConfirmLost(A, 1, ""),
                 new Command.ConfirmReleased(A, 1, new TreeSet<>()),
                 new Command.AcceptData(WEB, A, 1),

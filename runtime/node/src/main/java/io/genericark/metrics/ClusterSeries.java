@@ -62,7 +62,7 @@ final class ClusterSeries {
         series.add(Metric.FORMAT_LEVEL, state.formatLevel());
     }
 
-    /** As in {@code ark status}. */
+    /** As in {@code ark status}, but a sick node is online: rules count on that for every node that runs. */
     private static String word(ClusterNode node) {
         return switch (node.presence()) {
             case ABSENT -> "absent";

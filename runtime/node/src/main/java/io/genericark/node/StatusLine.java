@@ -43,7 +43,7 @@ final class StatusLine {
 
     private static String mode(ClusterNode node) {
         return switch (node.mode()) {
-            case ONLINE -> "online";
+            case ONLINE -> node.health().sick() ? "sick" : "online";
             case STANDBY -> "in standby";
             case MAINTENANCE -> "in maintenance";
         };

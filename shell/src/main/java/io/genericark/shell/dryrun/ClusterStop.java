@@ -1,5 +1,7 @@
 package io.genericark.shell.dryrun;
 
+import io.genericark.core.health.ServiceProblems;
+import io.genericark.core.state.Feature;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -21,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * The commands that stop all services, and start them again. Pure.
  *
- * <p>A stop puts every node into standby. The resources stay wanted, so the replicated state remembers what to start. Both lists follow from
- * the state alone: after an interruption, a new list continues the old one or undoes it.
+ * <p>Before {@link Feature#EXPLICIT_MODES}, a stop puts every node into standby, and a start ends the modes of all nodes. Both lists follow
+ * from the state alone: after an interruption, a new list continues the old one or undoes it.
  */
 public final class ClusterStop {
     private ClusterStop() {}
@@ -36,6 +38,9 @@ public final class ClusterStop {
 
     /** No node can take a service when the first owner goes into standby, so nothing moves. */
     public static List<Command> stop(ClusterState state) {
+        if (state.has(Feature.EXPLICIT_MODES)) {
+            return state.isStopped() ? List.of() : List.of(new Command.StopCluster());
+        }
         var owners = Hierarchies.all(state).stream()
                 .flatMap(each -> Stream.ofNullable(state.placementOf(each.key()).owner()))
                 .toList();
@@ -56,11 +61,31 @@ public final class ClusterStop {
         return commands;
     }
 
+    /** @param except the nodes that get no services */
+    public static Start start(ClusterState state, Collection<NodeId> except, long atMillis) {
+        if (!state.has(Feature.EXPLICIT_MODES)) {
+            return resume(state, except, atMillis);
+        }
+        var commands = new ArrayList<Command>();
+        if (ServiceProblems.isAllStandby(state)) { // as an earlier version stops; no node takes a service before all are online
+            commands.addAll(stop(state));
+            state.nodes().values().stream()
+                    .filter(node -> node.role() == NodeRole.VOTER && !except.contains(node.id()))
+                    .forEach(node -> commands.add(new Command.EndMode(node.id(), NodeMode.STANDBY)));
+        } else if (state.isStopped()) {
+            except.forEach(node -> commands.add(new Command.SetMode(node, NodeMode.STANDBY)));
+        } else {
+            return new Start(List.of(), List.of());
+        }
+        commands.add(new Command.StartCluster());
+        return new Start(commands, List.of());
+    }
+
     /**
      * Nodes come online one by one, and the first would take every service. So that is the node with the most, and services that belong on
      * another node are held back until all are online.
      */
-    public static Start start(ClusterState state, Collection<NodeId> except, long atMillis) {
+    private static Start resume(ClusterState state, Collection<NodeId> except, long atMillis) {
         var nodes = state.nodes().values().stream()
                 .filter(node ->
                         node.role() == NodeRole.VOTER && node.mode() != NodeMode.ONLINE && !except.contains(node.id()))

@@ -36,15 +36,13 @@ public final class DrillText {
             lines.add(Message.of("{}. {}: {}", lines.size() + 1, kind.word(), action(plan, kind, home)));
         }
         lines.add(Message.of("Each case may interrupt {}. After each one, it returns to {}.", tag, home));
-        var others = plan.cases().stream()
-                .flatMap(kind -> DrillChecks.affected(state, kind, home).stream())
+        var others = DrillChecks.involved(state, plan).stream()
                 .filter(hierarchy -> !hierarchy.members().contains(tag))
                 .map(Hierarchy::name)
-                .distinct()
                 .toList();
         if (!others.isEmpty()) {
             lines.add(
-                    Message.of("The loss of a node may also interrupt: {}. They return, too.", Message.words(others)));
+                    Message.of("It may also stop or move: {}. They return, too.", Message.words(others)));
         }
         lines.add(measurement(plan.probe(), String.valueOf(plan.from())));
         lines.add(objective(DrillChecks.rtoMillis(state, tag)));

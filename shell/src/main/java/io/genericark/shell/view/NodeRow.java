@@ -16,7 +16,7 @@ import java.util.Objects;
 /**
  * A node as views show it.
  *
- * @param state one word: online, suspected, standby, maintenance, leaving, stopped, lost, absent
+ * @param state one word: online, sick, suspected, standby, maintenance, leaving, stopped, lost, absent
  * @param heardMillisAgo 0 for the answering node, -1 = never
  * @param inService names of the hierarchies that it owns or has left running
  * @param version of ark; {@code older} for one that does not report itself, empty when it is not known
@@ -86,7 +86,7 @@ public record NodeRow(
             case JOINED ->
                 !node.suspectedBy().isEmpty()
                         ? "suspected"
-                        : node.mode() == NodeMode.ONLINE ? "online" : lower(node.mode());
+                        : node.mode() == NodeMode.ONLINE && node.health().sick() ? "sick" : lower(node.mode());
         };
     }
 

@@ -251,6 +251,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
                         "{} is in maintenance: its resources are not checked, recovered or moved. Next: ark node maintenance {} off",
                         row.node(),
                         row.node());
+            case "sick" -> Message.of("{} is {}", row.node(), row.state());
             default -> row.presenceText(snapshot);
         };
     }

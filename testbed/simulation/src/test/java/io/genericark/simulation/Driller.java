@@ -1,5 +1,6 @@
 package io.genericark.simulation;
 
+import io.genericark.core.placement.Colocation;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Under some seeds, asks for drills at any moment, cancels some, and runs the real {@link DrillAgent} of each node process. No fault is injected
+ * Under some seeds, asks for drills at any moment, schedules and cancels some, gives services neighbours, and runs the real {@link DrillAgent} of each node process. No fault is injected
  * twice, every drill ends, and no fault is left then.
  */
 final class Driller implements Invariant {
@@ -34,7 +35,7 @@ final class Driller implements Invariant {
     private static final long GAP_MILLIS = 1_500;
     private static final long TICK_NANOS = World.SECOND / 20;
     private static final DrillAgent.Machine ABLE = new DrillAgent.Machine("simulated", Set.of(), "");
-    private static final List<DrillCase> CASES = List.copyOf(EnumSet.complementOf(EnumSet.of(DrillCase.RETURN)));
+    static final List<DrillCase> CASES = List.copyOf(EnumSet.complementOf(EnumSet.of(DrillCase.RETURN)));
 
     /** What belongs to one node process. */
     private static final class Part {
@@ -51,6 +52,11 @@ final class Driller implements Invariant {
     private final World world;
     private final Operator operator;
     private final Chance chance;
+
+    /** For what was added later, so that the other draws of a seed stay the same. */
+    private final Chance variations;
+
+    private final DrillsEndTheirOutages outages;
     private final Map<NodeId, Part> parts = new TreeMap<>();
     private final Set<Long> injected = new TreeSet<>();
 
@@ -63,14 +69,24 @@ final class Driller implements Invariant {
         this.world = world;
         this.operator = operator;
         chance = new Chance(world.plan.seed() ^ STREAM);
+        variations = new Chance(~world.plan.seed() ^ STREAM);
+        outages = new DrillsEndTheirOutages(world);
         occur = chance.happens(SEEDS) && world.safeguards.containsAll(Safeguard.ALL);
     }
 
     void start() {
         if (occur) {
             world.invariants.add(this);
+            world.invariants.add(outages);
             ask();
             tick();
+        }
+    }
+
+    /** In the settled cluster. */
+    void playOneMore() {
+        if (occur) {
+            outages.play();
         }
     }
 
@@ -82,15 +98,32 @@ final class Driller implements Invariant {
             var state = world.log.newest();
             var tags = List.copyOf(state.resources().keySet());
             if (state.drills().running() != null && chance.happens(0.1)) {
-                operator.ask(new Command.CancelDrill(state.drills().lastId()));
+                operator.ask(Command.CancelDrill.of(state, state.drills().lastId()));
+            } else if (state.drills().running() != null && variations.happens(0.5)) {
+                operator.ask(new Command.SetSite(variations.pick(List.copyOf(world.machines())).id, variations.pick(List.of("", "tokyo"))));
             } else if (!tags.isEmpty()) {
                 var tag = chance.pick(tags);
                 var cases = Stream.generate(() -> chance.pick(CASES)).limit(1 + chance.below(2));
                 var plan = DrillPlan.of(tag, cases.toList(), chance.pick(List.of(2_000L, 10_000L)));
-                operator.ask(new Command.StartDrill(plan, state.drills().lastId()));
+                if (variations.happens(0.1)) {
+                    var others = new TreeSet<>(List.of(tag));
+                    operator.ask(new Command.SetColocation(
+                            variations.pick(tags),
+                            variations.happens(0.5) ? Colocation.ANY.neverWith(others) : Colocation.ANY.onlyWith(others)));
+                }
+                operator.ask(new Command.StartDrill(
+                        variations.happens(0.2) ? scheduled(plan) : plan,
+                        state.drills().lastId()));
             }
             ask();
         });
+    }
+
+    private DrillPlan scheduled(DrillPlan plan) {
+        var at = (world.agenda.now() + variations.millis(1, 3_000)) / 1_000_000;
+        var window = variations.pick(List.of(1_000L, 5_000L));
+        return new DrillPlan(
+                plan.tag(), plan.cases(), null, plan.probe(), null, plan.timeoutMillis(), at, window, plan.warnings());
     }
 
     private void tick() {
@@ -102,7 +135,7 @@ final class Driller implements Invariant {
                 parts.put(machine.id, part);
                 var now = machine.clock.read(world.agenda.now());
                 part.agent
-                        .step(process.view(), ABLE, new OutageMeter(), 0, now)
+                        .step(process.view(), ABLE, new OutageMeter(), world.agenda.now() / 1_000_000, now)
                         .forEach(effect -> perform(machine, part, effect, now));
                 keepCut(machine, part, now);
             }

@@ -84,18 +84,16 @@ final class HealthyServicesStay implements Invariant {
 
     /** A drill moves its own service to the target of its plan, and any other one only back to where it was. */
     private static boolean isMovedByDrill(ClusterState before, ClusterState after, Tag tag) {
-        var run = after.drills().running();
-        var earlier = before.drills().running();
-        if (run == null || earlier == null || earlier.stage() != DrillRun.Stage.WAITING) {
+        var run = before.drills().running();
+        var next = after.placementOf(tag).next();
+        if (run == null || next == null) {
             return false;
         }
-        var hierarchy = Hierarchies.of(after, tag);
-        var next = after.placementOf(tag).next();
-        return next != null
-                && (run.step() == DrillCase.RETURN
-                        ? next.equals(run.homes().get(hierarchy.key()))
-                        : hierarchy.members().contains(run.plan().tag())
-                                && next.equals(run.plan().to()));
+        var isSwitchover = run.stage() == DrillRun.Stage.WAITING && run.step() == DrillCase.SWITCHOVER;
+        return Hierarchies.of(after, tag).members().stream()
+                .anyMatch(member -> isSwitchover
+                        ? member.equals(run.plan().tag()) && next.equals(run.plan().to())
+                        : next.equals(run.homes().get(Hierarchies.of(before, member).key())));
     }
 
     private static boolean isByPolicy(ClusterState state, Tag tag, NodeId owner) {

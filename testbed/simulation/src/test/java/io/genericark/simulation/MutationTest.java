@@ -69,6 +69,7 @@ class MutationTest {
             Map.entry(Safeguard.REPLACED_BY_WORKING_MAJORITY, 0L),
             Map.entry(Safeguard.REPLACED_ONLY_WITH_SUCCESSOR, 17L),
             Map.entry(Safeguard.DRILL_FAULT_NAMES_INCARNATION, 0L),
+            Map.entry(Safeguard.DRILL_RETURNS_DESPITE_OUTAGE, 1L),
             Map.entry(Safeguard.VOTE_REPLACES_STALLED_NODE, 1_000_000L),
             Map.entry(Safeguard.STALLED_NODE_YIELDS_VOTE, 1_000_005L),
             Map.entry(Safeguard.LEFT_RUNS_NOWHERE_ELSE, 35L),

@@ -40,8 +40,8 @@ final class SettledCheck {
         if (state.reconfiguration().nodes() != null) {
             return "a change of nodes is not finished: " + state.reconfiguration();
         }
-        if (state.drills().running() != null) {
-            return "a drill runs: " + state.drills().running();
+        if (state.drills().open().findAny().isPresent()) {
+            return "a drill runs or is scheduled: " + state.drills();
         }
         if (!state.policies().countdowns().isEmpty()) {
             return "a decision waits: " + state.policies().countdowns();

@@ -190,6 +190,7 @@ final class World {
             LastingHang.play(this);
             return;
         }
+        driller.playOneMore();
         if (isCombined()) {
             OkSurvivesAnyLoss.play(this);
         } else {
@@ -282,7 +283,7 @@ final class World {
                 .sum();
     }
 
-    private void startAll() {
+    void startAll() {
         for (var machine : machines.values()) {
             if (log.newest().nodes().containsKey(machine.id)) {
                 machine.boot();

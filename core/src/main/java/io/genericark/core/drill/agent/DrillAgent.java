@@ -157,7 +157,7 @@ public final class DrillAgent {
                 && !probeFails
                 && seen.beganNanos.isPresent()
                 && seen.servedNanos.isPresent()
-                && DrillChecks.isServed(view.cluster(), run);
+                && DrillChecks.outage(view.cluster(), run).isEmpty();
         return isMeasured
                 ? Optional.of(new Command.DrillMeasured(
                         run.since(), outageNanos(run, seen, meter) / MILLI, confidence(run, seen, meter)))
@@ -205,22 +205,32 @@ public final class DrillAgent {
                 .or(() -> DrillProblems.degradation(view.cluster(), run.plan().warnings()));
     }
 
-    /** Warnings of nodes may follow from the last fault for a long time. A return after a failure waits for no problem to end. */
+    /** Warnings of nodes may follow from the last fault for a long time. */
     private static boolean isReady(NodeView view, DrillRun run) {
         var state = view.cluster();
         var hasKits = view.kits() == null
                 ? state.kits().served().isEmpty()
                 : view.kits().equals(state.kits().reported(view.self(), view.incarnation()));
+        var needsKits = run.step() != DrillCase.RETURN || run.homes().containsValue(view.self());
         return view.activity() == Activity.HOLDING
-                && hasKits
-                && (state.store() == null || view.store().isWorking())
+                && (hasKits || !needsKits)
+                && (state.store() == null || view.store().isWorking() || isUrgent(state, run))
                 && degradation(state, run).isEmpty();
     }
 
+    /** A return after a failure, or during an outage, waits for no problem to end. */
+    private static boolean isUrgent(ClusterState state, DrillRun run) {
+        return run.step() == DrillCase.RETURN
+                && (run.verdict() != DrillResult.PASSED || !DrillChecks.isServed(state, run));
+    }
+
     private static Optional<Message> degradation(ClusterState state, DrillRun run) {
-        return run.verdict() == DrillResult.PASSED
-                ? DrillProblems.degradation(state, DrillPlan.NodeWarnings.IGNORE)
-                : Optional.empty();
+        if (isUrgent(state, run)) {
+            return Optional.empty();
+        }
+        return run.step() == DrillCase.RETURN
+                ? DrillProblems.beforeReturn(state, run)
+                : DrillProblems.degradation(state, DrillPlan.NodeWarnings.IGNORE);
     }
 
     private static Message awaited(NodeView view, DrillRun run, Optional<String> probeFailure) {
@@ -235,11 +245,7 @@ public final class DrillAgent {
             case INJECTING ->
                 Message.of("the fault {} has not taken effect", run.step().word());
             case RECOVERING ->
-                run.homes().keySet().stream()
-                        .filter(key -> !DrillChecks.isServed(state, key))
-                        .findFirst()
-                        .map(key -> Hierarchies.of(state, key).name())
-                        .map(name -> Message.of("{} is not in service. Next: ark why {}", name, name))
+                DrillChecks.outage(state, run)
                         .or(() -> probe)
                         .orElse(Message.of(
                                 "{} has not measured the outage", run.plan().from()));

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "start",
         description = {
             "Starts the services that ark cluster stop has stopped, each on its best node.",
-            "Ends the standby and the maintenance of all nodes."
+            "Nodes stay in standby or maintenance, unless all are in standby."
         })
 final class ClusterStartCommand extends Subcommand implements Callable<Integer> {
     @Option(
@@ -37,7 +37,7 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
             paramLabel = "NODE",
             split = ",",
             completionCandidates = NodeNames.class,
-            description = "leave these nodes as they are")
+            description = "keep services off these nodes, by standby")
     private List<NodeId> except = new ArrayList<>();
 
     @Mixin
@@ -53,7 +53,7 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
         if (start.commands().isEmpty()) {
             return new CommandSubmitter(ark())
                     .unchanged(
-                            "no node has to leave standby. To start a resource that was stopped: ark resource start TAG");
+                            "the cluster is not stopped. To start a resource that was stopped: ark resource start TAG");
         }
         state.nodes().values().stream()
                 .filter(node -> node.role() == NodeRole.VOTER
@@ -84,7 +84,7 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
 
     private static Progress started(ClusterSnapshot snapshot, List<Tag> services) {
         return services.isEmpty()
-                ? new Progress.Done("the nodes are online; there is no service to start")
+                ? new Progress.Done("the cluster is started; there is no service to start")
                 : Progress.all(services.stream()
                         .map(tag -> Progress.toService(snapshot, tag, null))
                         .toList());

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.core.state.Feature;
 import io.genericark.core.Message;
 import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "stop",
         description = {
-            "Stops all services by putting all nodes into standby; asks first.",
+            "Stops all services; asks first.",
             "ark keeps running. The services stay stopped until ark cluster start, also after a reboot."
         })
 final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
@@ -59,7 +60,7 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
                 .filter(node -> node.role() == NodeRole.VOTER && node.mode() == NodeMode.STANDBY)
                 .map(node -> node.id().value())
                 .toList();
-        if (!drained.isEmpty() && !commands.isEmpty()) {
+        if (!drained.isEmpty() && !commands.isEmpty() && !snapshot.state().has(Feature.EXPLICIT_MODES)) {
             ark().tell(Message.of(
                     "note: in standby already: {}. To keep that when you start again: ark cluster start --except {}",
                     Names.of(drained),
@@ -87,7 +88,7 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
 
     private static Progress stopped(ClusterSnapshot snapshot) {
         if (!ClusterStop.stop(snapshot.state()).isEmpty()) {
-            return new Progress.Failed("another command has ended the standby of a node. Next: ark events");
+            return new Progress.Failed("another command has ended the stop. Next: ark events");
         }
         var left = Hierarchies.all(snapshot.state()).stream()
                 .flatMap(each -> left(snapshot, each).stream())

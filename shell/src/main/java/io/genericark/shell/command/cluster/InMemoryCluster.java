@@ -142,6 +142,8 @@ final class InMemoryCluster implements NodeAccess.Transport {
             monitoring.put(tag, next);
         } else if (command instanceof Command.SetMode(NodeId node, NodeMode next)) {
             modes.put(node, next);
+        } else if (command instanceof Command.EndMode(NodeId node, NodeMode ended)) {
+            modes.merge(node, NodeMode.ONLINE, (defined, online) -> defined == ended ? online : defined);
         }
     }
 

@@ -68,7 +68,8 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
     @Command(
             name = "cancel",
             description =
-                    "Cancels a drill. A step that has begun comes to its end, and the service returns to its node.")
+                    "Cancels a drill. A step that has begun comes to its end, and the service returns to its node."
+ + " A drill that is ending already waits no longer.")
     int cancel(
             @Parameters(
                             paramLabel = "ID",
@@ -76,11 +77,12 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
                             description = "default: the only drill that runs or is scheduled")
                     @Nullable
                     Long id) {
-        return new CommandSubmitter(ark()).now(new CancelDrill(id == null ? onlyOpen() : id));
+        var state = ark().node().bareSnapshot().state();
+        return new CommandSubmitter(ark()).now(CancelDrill.of(state, id == null ? onlyOpen(state.drills()) : id));
     }
 
-    private long onlyOpen() {
-        var open = ark().node().bareSnapshot().state().drills().open().toList();
+    private static long onlyOpen(Drills drills) {
+        var open = drills.open().toList();
         if (open.size() != 1) {
             throw new CommandFailure(
                     open.isEmpty() ? Exit.NOT_FOUND : Exit.USAGE,

@@ -1,5 +1,8 @@
 package io.genericark.shell.command.drill;
 
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.Feature;
+import java.util.TreeSet;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -129,7 +132,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         var resolved = DrillChecks.resolved(state, plan);
         var text = DrillCommand.text(ark()).plan(state, resolved);
         if (onlyPlan) {
-            DrillCommand.print(ark(), snapshot, DrillView.of(Drill.requested(0, resolved, "")), () -> text);
+            DrillCommand.print(ark(), snapshot, DrillView.of(Drill.requested(0, resolved, "", new TreeSet<>())), () -> text);
             return Exit.HAS_CHANGES.code();
         }
         ark().tell(text.stripTrailing());
@@ -153,8 +156,11 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
     private static void requireNoSwitchoverDue(ClusterSnapshot snapshot, DrillPlan plan) {
         var from = plan.isScheduled() ? plan.atMillis() : snapshot.nowMillis();
         var until = from + plan.windowMillis() + USUAL_LENGTH.toMillis();
-        snapshot.state().policies().switchovers().forEach((moved, due) -> {
-            if (due.waits() && due.atMillis() >= from && due.atMillis() <= until) {
+        var state = snapshot.state();
+        var members = Hierarchies.of(state, plan.tag()).members();
+        state.policies().switchovers().forEach((moved, due) -> {
+            var aborts = members.contains(moved) || !state.has(Feature.DRILLS_GIVE_BACK);
+            if (aborts && due.waits() && due.atMillis() >= from && due.atMillis() <= until) {
                 throw new CommandFailure(
                         Exit.REFUSED,
                         Message.of(
@@ -246,7 +252,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
             case INJECTING -> Message.of("waiting until the fault shows");
             case RECOVERING ->
                 Message.of(
-                        DrillChecks.isServed(state, run)
+                        DrillChecks.outage(state, run).isEmpty()
                                 ? "measuring the outage"
                                 : "waiting until the service is back");
         };

@@ -1,5 +1,7 @@
 package io.genericark.shell.command.node;
 
+import io.genericark.core.command.Command.EndMode;
+import io.genericark.core.state.Feature;
 import io.genericark.admin.DisruptionBudget;
 import io.genericark.admin.DisruptionBudget.Later;
 import io.genericark.core.DurationText;
@@ -105,16 +107,19 @@ final class MaintenanceTurn {
     }
 
     private void withdraw(NodeMode before) {
-        var now = Lookup.node(ark.node().snapshot(), node).mode();
-        if (now != before) {
-            submitter.quietly(new SetMode(node, before));
+        var snapshot = ark.node().snapshot();
+        if (before == NodeMode.ONLINE && Lookup.node(snapshot, node).mode() == NodeMode.MAINTENANCE) {
+            submitter.quietly(
+                    snapshot.state().has(Feature.EXPLICIT_MODES)
+                            ? new EndMode(node, NodeMode.MAINTENANCE)
+                            : new SetMode(node, before));
         }
     }
 
     /** Ends the maintenance when the node is back and protects its services again. */
     int end() throws InterruptedException {
         var _ = await(this::away);
-        return submitter.applied(new SetMode(node, NodeMode.ONLINE));
+        return NodeCommand.end(ark, node, NodeMode.MAINTENANCE);
     }
 
     private Optional<Later> missing(ClusterSnapshot snapshot) {

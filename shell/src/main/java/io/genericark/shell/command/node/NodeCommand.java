@@ -1,5 +1,9 @@
 package io.genericark.shell.command.node;
 
+import io.genericark.core.command.Command.EndMode;
+import io.genericark.core.rules.NodeModes;
+import io.genericark.core.state.Feature;
+import io.genericark.shell.command.common.Ark;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.ConfirmLost;
@@ -92,8 +96,21 @@ public final class NodeCommand extends Subcommand {
     }
 
     @Command(name = "resume", description = "Lets a node in standby run resources again.")
-    int resume(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        return new CommandSubmitter(ark()).now(new SetMode(node, NodeMode.ONLINE));
+    int resume(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) throws InterruptedException {
+        return end(ark(), node, NodeMode.STANDBY);
+    }
+
+    /** Ends one mode of the node, and leaves the other as it is. */
+    static int end(Ark ark, NodeId node, NodeMode mode) throws InterruptedException {
+        var snapshot = ark.node().bareSnapshot();
+        var submitter = new CommandSubmitter(ark);
+        if (snapshot.state().has(Feature.EXPLICIT_MODES)) {
+            return submitter.applied(new EndMode(node, mode));
+        }
+        var known = Lookup.node(snapshot, node);
+        return known.mode() == mode || known.mode() == NodeMode.ONLINE || !snapshot.hasQuorum()
+                ? submitter.applied(new SetMode(node, NodeMode.ONLINE))
+                : submitter.unchanged(NodeModes.stays(known).text());
     }
 
     @Command(
@@ -102,7 +119,7 @@ public final class NodeCommand extends Subcommand {
                     "on: resources on this node are not checked, recovered or moved. They keep running while ark is"
                             + " stopped or upgraded there, but unprotected: even if the machine dies, no other node takes"
                             + " them over. If the node fails while ark runs, they stop and wait for this node. off: back"
-                            + " to normal.")
+                            + " to normal; a standby goes on.")
     int maintenance(
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Parameters(paramLabel = "on|off") OnOff onOff,
@@ -124,13 +141,10 @@ public final class NodeCommand extends Subcommand {
                 case OFF -> turn.end();
             };
         }
-        return new CommandSubmitter(ark())
-                .applied(new SetMode(
-                        node,
-                        switch (onOff) {
-                            case ON -> NodeMode.MAINTENANCE;
-                            case OFF -> NodeMode.ONLINE;
-                        }));
+        return switch (onOff) {
+            case ON -> new CommandSubmitter(ark()).applied(new SetMode(node, NodeMode.MAINTENANCE));
+            case OFF -> end(ark(), node, NodeMode.MAINTENANCE);
+        };
     }
 
     @Command(

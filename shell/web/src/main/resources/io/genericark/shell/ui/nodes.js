@@ -52,7 +52,7 @@ function actions({ node, mode, state, role }) {
   }
   return [
     role !== 'witness' && button(t('Standby'), () => askStandby(node, 'on'), t('Standby of {}', node)),
-    state === 'online' && button(t('Maintenance'), () => askNodeMaintenance(node, 'on'), t('Maintenance of {}', node)),
+    ['online', 'sick'].includes(state) && button(t('Maintenance'), () => askNodeMaintenance(node, 'on'), t('Maintenance of {}', node)),
   ];
 }
 
@@ -81,6 +81,7 @@ function stateOf(state) {
   /** @type {Record<string, string>} */
   const words = {
     online: t('online'),
+    sick: t('sick'),
     silent: t('silent'),
     suspected: t('suspected'),
     lost: t('lost'),

@@ -1,0 +1,101 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
+import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.NodeMode;
+
+/**
+ * What operators allow on each node, and the stop of the whole cluster. Standby, maintenance and the stop each last until their own
+ * command ends them. While a node has both modes, the standby applies.
+ */
+public final class NodeModes {
+    private NodeModes() {}
+
+    /** {@code ONLINE} ends both modes. */
+    public static void set(ClusterTransaction tx, Command.SetMode c) {
+        var node = Membership.known(tx, c.node());
+        if (node.mode() == c.mode()) {
+            throw RejectedException.stale("{} is {} already", c.node(), words(tx, c.node(), c.mode()));
+        }
+        if (node.mode() == NodeMode.STANDBY && c.mode() == NodeMode.MAINTENANCE) {
+            throw RejectedException.because(
+                    "{} is in standby, so it has no resources to keep. Next: ark node resume {}", c.node(), c.node());
+        }
+        var remembers = c.mode() == NodeMode.STANDBY && tx.has(Feature.EXPLICIT_MODES);
+        change(tx, node, c.mode(), remembers ? node.mode() : NodeMode.ONLINE);
+    }
+
+    public static void end(ClusterTransaction tx, Command.EndMode c) {
+        var node = Membership.known(tx, c.node());
+        if (node.mode() == NodeMode.ONLINE) {
+            throw RejectedException.stale("{} is {} already", c.node(), words(tx, c.node(), node.mode()));
+        } else if (node.mode() == c.mode()) {
+            change(tx, node, node.afterStandby(), NodeMode.ONLINE);
+        } else if (c.mode() == NodeMode.MAINTENANCE && node.afterStandby() == c.mode()) {
+            tx.node(node.with(node.mode(), NodeMode.ONLINE));
+            tx.say(Severity.INFO, c.node(), stays(node));
+        } else {
+            throw RejectedException.stale("{}", stays(node));
+        }
+    }
+
+    /** Why the end of the other mode has not put this node online. */
+    public static Message stays(ClusterNode node) {
+        return Message.of(
+                node.mode() == NodeMode.STANDBY
+                        ? "{} stays in standby, without a maintenance. Next: ark node resume {}"
+                        : "{} stays in maintenance, without a standby. Next: ark node maintenance {} off",
+                node.id(),
+                node.id());
+    }
+
+    private static void change(ClusterTransaction tx, ClusterNode node, NodeMode next, NodeMode afterStandby) {
+        var id = node.id();
+        tx.node(node.with(next, afterStandby));
+        tx.say(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, words(tx, id, next)));
+        if (next == NodeMode.MAINTENANCE) {
+            UnprotectedServices.tellQuorum(tx, id);
+        }
+        if (node.mode() == NodeMode.MAINTENANCE) {
+            Maintenance.ended(tx, id);
+            UnprotectedServices.tellRest(tx, id);
+        }
+    }
+
+    private static Message words(ClusterTransaction tx, NodeId node, NodeMode mode) {
+        return Message.of(
+                switch (mode) {
+                    case ONLINE -> "online";
+                    case STANDBY -> "in standby: it hands over its resources and gets no new ones";
+                    case MAINTENANCE ->
+                        tx.kits.canLeaveRunning(node)
+                                ? "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
+                                        + " stopped there, they keep running, unprotected until it is started again"
+                                : "in maintenance: it keeps its resources, and none is checked, recovered or moved. If ark is"
+                                        + " stopped there, Windows stops them, too";
+                });
+    }
+
+    /** The resources stay wanted, so the state remembers what to start. */
+    public static void stopCluster(ClusterTransaction tx) {
+        if (tx.reconfiguration.stopped()) {
+            throw RejectedException.stale("the cluster is stopped already");
+        }
+        tx.reconfiguration = tx.reconfiguration.withStop();
+        tx.info(tx.cluster, "the cluster is stopped: no service starts until ark cluster start");
+    }
+
+    public static void startCluster(ClusterTransaction tx) {
+        if (!tx.reconfiguration.stopped()) {
+            throw RejectedException.stale("the cluster is not stopped");
+        }
+        tx.reconfiguration = tx.reconfiguration.withoutStop();
+        tx.info(tx.cluster, "the cluster is started");
+    }
+}
