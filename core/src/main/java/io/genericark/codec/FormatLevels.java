@@ -1,9 +1,8 @@
 package io.genericark.codec;
 
-import io.genericark.core.state.NodeMode;
-import io.genericark.core.drill.DrillResult;
-import io.genericark.core.drill.Drill;
 import io.genericark.core.command.Command;
+import io.genericark.core.drill.Drill;
+import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.Drills;
 import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.kit.KitReport;
@@ -20,6 +19,7 @@ import io.genericark.core.state.Fence;
 import io.genericark.core.state.Fencing;
 import io.genericark.core.state.Lineage;
 import io.genericark.core.state.NodeHealth;
+import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.Reconfiguration;
 import io.genericark.core.state.UnreleasedResource;
 import java.lang.reflect.RecordComponent;

@@ -63,7 +63,8 @@ final class Director {
                 stage.ask(new Command.StartDrill(
                         CommandText.drill(w), stage.log.state().drills().lastId()));
             case "cancel-drill" ->
-                stage.ask(Command.CancelDrill.of(stage.log.state(), stage.log.state().drills().lastId()));
+                stage.ask(Command.CancelDrill.of(
+                        stage.log.state(), stage.log.state().drills().lastId()));
             case "fencing" -> {
                 var reason = w.takes("works") ? "" : failure(w);
                 w.expect("on");

@@ -39,13 +39,15 @@ class ClusterStopTest extends WithWebService {
     @Test
     void nothingStartsUntilTheClusterIsStarted() throws IOException {
         finishUpgrade();
-        var export = Files.writeString(dir.resolve("export"), ark("cluster export").out());
+        var export =
+                Files.writeString(dir.resolve("export"), ark("cluster export").out());
         ok("cluster stop --yes");
         var epoch = cluster.state().epoch();
 
         ok("node maintenance node-a off", "node resume node-b", "cluster stop --yes");
         ok("node maintenance node-a on --wait 1m", "node maintenance node-a off --wait 1m");
-        ok("resource stop web --yes", "cluster apply --yes --delete " + export);
+        ok("resource stop web --yes");
+        assertThat(ark("cluster apply --yes --delete " + export).err()).endsWith("Next: ark cluster start\n");
         var added = new NodeId("node-d");
         List.of(new Command.AddVoter(added, NodeRole.VOTER), new Command.Join(added, 1))
                 .forEach(cluster::submit);

@@ -1,24 +1,24 @@
 package io.genericark.shell;
 
-import java.util.TreeSet;
-import io.genericark.core.drill.DrillResult;
-import io.genericark.core.Message;
-import io.genericark.codec.FormatLevels;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.codec.SubmitResult;
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.DrillMeasured.Confidence;
 import io.genericark.core.drill.DrillCase;
 import io.genericark.core.drill.DrillPlan;
+import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.drill.Drills;
 import io.genericark.core.drill.Probe;
 import io.genericark.core.state.NodeMode;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,12 +1,12 @@
 package io.genericark.core.command;
 
-import io.genericark.core.drill.DrillResult;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.drill.DrillPlan;
+import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.kit.KitReport;

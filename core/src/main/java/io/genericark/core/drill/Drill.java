@@ -1,7 +1,5 @@
 package io.genericark.core.drill;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
@@ -9,7 +7,9 @@ import io.genericark.core.Tag;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -35,12 +35,12 @@ public record Drill(
         SortedMap<NodeId, String> versions,
         SortedMap<Tag, String> kits,
         List<DrillStep> steps,
- SortedSet<Tag> services) {
+        SortedSet<Tag> services) {
     public Drill {
         versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
         kits = Collections.unmodifiableSortedMap(new TreeMap<>(kits));
         steps = List.copyOf(steps);
- services = Collections.unmodifiableSortedSet(new TreeSet<>(services));
+        services = Collections.unmodifiableSortedSet(new TreeSet<>(services));
     }
 
     public static Drill requested(long id, DrillPlan plan, String by, SortedSet<Tag> services) {
@@ -55,7 +55,8 @@ public record Drill(
                 0,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                List.of(), services);
+                List.of(),
+                services);
     }
 
     public Drill begun(DrillPlan resolved, long atMillis, long rto, SortedMap<Tag, String> used) {
@@ -82,7 +83,8 @@ public record Drill(
     }
 
     private Drill with(List<DrillStep> next) {
-        return new Drill(id, plan, by, result, why, beganMillis, endedMillis, rtoMillis, versions, kits, next, services);
+        return new Drill(
+                id, plan, by, result, why, beganMillis, endedMillis, rtoMillis, versions, kits, next, services);
     }
 
     /** Its name and result. */

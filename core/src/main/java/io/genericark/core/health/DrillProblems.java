@@ -1,14 +1,14 @@
 package io.genericark.core.health;
 
-import java.util.function.Predicate;
-import io.genericark.core.state.Hierarchies;
-import io.genericark.core.drill.DrillRun;
-import io.genericark.core.Tag;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.drill.DrillPlan;
+import io.genericark.core.drill.DrillRun;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Drills in the status, and the problems that keep a drill from running. */

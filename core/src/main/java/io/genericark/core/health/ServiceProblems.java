@@ -1,10 +1,9 @@
 package io.genericark.core.health;
 
-import io.genericark.core.state.Feature;
-import io.genericark.core.Severity;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
+import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.placement.FailoverAnswer;
@@ -17,6 +16,7 @@ import io.genericark.core.rules.FailoverLimits;
 import io.genericark.core.rules.FailoverQuestions;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;

@@ -1,6 +1,5 @@
 package io.genericark.core.machine;
 
-import io.genericark.core.rules.NodeModes;
 import io.genericark.core.Message;
 import io.genericark.core.Pass;
 import io.genericark.core.Safeguard;
@@ -21,6 +20,7 @@ import io.genericark.core.rules.Fences;
 import io.genericark.core.rules.Handovers;
 import io.genericark.core.rules.Membership;
 import io.genericark.core.rules.NodeChanges;
+import io.genericark.core.rules.NodeModes;
 import io.genericark.core.rules.OwnerCommands;
 import io.genericark.core.rules.PendingReleases;
 import io.genericark.core.rules.PlacementRetries;

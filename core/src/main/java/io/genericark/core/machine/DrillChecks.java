@@ -1,35 +1,35 @@
 package io.genericark.core.machine;
 
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.Collections;
-import java.util.Collection;
-import io.genericark.core.state.Feature;
-import io.genericark.core.state.ClusterNode;
-import io.genericark.core.rules.ColocationConstraints;
-import io.genericark.core.drill.Drill;
 import io.genericark.core.Message;
 import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.drill.Drill;
 import io.genericark.core.drill.DrillCase;
 import io.genericark.core.drill.DrillPlan;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Candidates;
+import io.genericark.core.rules.ColocationConstraints;
 import io.genericark.core.rules.DataCommands;
 import io.genericark.core.rules.Maintenance;
 import io.genericark.core.rules.OwnerCommands;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What a drill needs of the replicated state: the shell asks before it shows the plan, and the cluster before each fault. */

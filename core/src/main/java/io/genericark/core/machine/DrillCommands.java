@@ -1,9 +1,6 @@
 package io.genericark.core.machine;
 
-import java.util.TreeSet;
-import io.genericark.core.state.Feature;
 import io.genericark.core.Message;
-import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -16,10 +13,12 @@ import io.genericark.core.drill.Drills;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Membership;
 import io.genericark.core.rules.ResourceCommands;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The commands about drills. Those of nodes name the step that they are about, and are ignored when it is over. */
 final class DrillCommands {
@@ -89,8 +88,12 @@ final class DrillCommands {
         }
         var why = Message.of("{} has asked for that", tx.askedBy);
         var run = tx.drills.running();
-        if (run != null && run.drill().id() == c.id() && run.verdict() != DrillResult.PASSED && c.seen() != DrillResult.PASSED) {
-            new DrillProgress(tx, run).endAtOnce(DrillResult.CANCELLED, Message.of("{} has ended it at once", tx.askedBy));
+        if (run != null
+                && run.drill().id() == c.id()
+                && run.verdict() != DrillResult.PASSED
+                && c.seen() != DrillResult.PASSED) {
+            new DrillProgress(tx, run)
+                    .endAtOnce(DrillResult.CANCELLED, Message.of("{} has ended it at once", tx.askedBy));
         } else {
             stop(tx, c.id(), DrillResult.CANCELLED, why);
         }

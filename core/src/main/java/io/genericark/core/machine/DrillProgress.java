@@ -1,13 +1,10 @@
 package io.genericark.core.machine;
 
-import java.util.stream.Stream;
-import java.util.function.BiPredicate;
-import io.genericark.core.state.Feature;
-import io.genericark.core.SortedMaps;
-import io.genericark.core.Safeguard;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
@@ -22,12 +19,15 @@ import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.OwnerCommands;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Takes the running drill from step to step. A drill decides no placement by itself: it asks for switchovers as an operator would, and its
@@ -255,7 +255,9 @@ final class DrillProgress {
             nextStep();
             return;
         }
-        if (kind == DrillCase.RETURN && !tx.keeps(Safeguard.DRILL_RETURNS_DESPITE_OUTAGE) && !DrillChecks.isServed(state, run)) {
+        if (kind == DrillCase.RETURN
+                && !tx.keeps(Safeguard.DRILL_RETURNS_DESPITE_OUTAGE)
+                && !DrillChecks.isServed(state, run)) {
             end();
             return;
         }

@@ -14,7 +14,6 @@ import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
-import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.Suspicion;
 import java.util.List;
 import java.util.TreeMap;

@@ -57,7 +57,7 @@ public record ClusterNode(
                 Message.of(""),
                 0,
                 NodeHealth.NONE,
- NodeMode.ONLINE);
+                NodeMode.ONLINE);
     }
 
     /** True when exactly this incarnation may act. */
@@ -147,7 +147,7 @@ public record ClusterNode(
                 copy.cause,
                 copy.sinceMillis,
                 copy.health,
- copy.afterStandby);
+                copy.afterStandby);
     }
 
     /** The components, to be changed by name. */

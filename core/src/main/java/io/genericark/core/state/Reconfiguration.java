@@ -25,8 +25,9 @@ public record Reconfiguration(
         SortedMap<NodeId, NodeAddress> addresses,
         @Nullable StoreChange store,
         SortedMap<Tag, NodeId> removedStandbys,
- boolean stopped) {
-    public static final Reconfiguration NONE = new Reconfiguration(null, null, new TreeMap<>(), null, new TreeMap<>(), false);
+        boolean stopped) {
+    public static final Reconfiguration NONE =
+            new Reconfiguration(null, null, new TreeMap<>(), null, new TreeMap<>(), false);
 
     public Reconfiguration {
         addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));

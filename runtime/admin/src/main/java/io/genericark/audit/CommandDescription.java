@@ -1,10 +1,10 @@
 package io.genericark.audit;
 
-import io.genericark.core.state.NodeMode;
 import io.genericark.core.command.Command;
 import io.genericark.core.drill.DrillCase;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.state.NodeMode;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;

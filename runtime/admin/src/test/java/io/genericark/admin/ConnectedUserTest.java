@@ -1,6 +1,5 @@
 package io.genericark.admin;
 
-import io.genericark.core.drill.DrillResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.audit.Requester;
@@ -8,6 +7,7 @@ import io.genericark.core.ClusterEvent;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.drill.DrillResult;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.resource.Monitoring;
@@ -105,9 +105,9 @@ class ConnectedUserTest implements AdminService {
                         new Command.ClearFailures(WEB),
                         new Command.AnswerFailover(WEB, FailoverAnswer.APPROVE),
                         new Command.SetMode(A, NodeMode.STANDBY),
- new Command.EndMode(A, NodeMode.STANDBY),
- new Command.StopCluster(),
- new Command.StartCluster(),
+                        new Command.EndMode(A, NodeMode.STANDBY),
+                        new Command.StopCluster(),
+                        new Command.StartCluster(),
                         new Command.SetMonitoring(WEB, Monitoring.MAINTENANCE))
                 .map(ConnectedUserTest::submit)
                 .toList();

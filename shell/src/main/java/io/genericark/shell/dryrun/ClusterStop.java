@@ -1,14 +1,14 @@
 package io.genericark.shell.dryrun;
 
-import io.genericark.core.health.ServiceProblems;
-import io.genericark.core.state.Feature;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
@@ -67,7 +67,8 @@ public final class ClusterStop {
             return resume(state, except, atMillis);
         }
         var commands = new ArrayList<Command>();
-        if (ServiceProblems.isAllStandby(state)) { // as an earlier version stops; no node takes a service before all are online
+        if (ServiceProblems.isAllStandby(
+                state)) { // as an earlier version stops; no node takes a service before all are online
             commands.addAll(stop(state));
             state.nodes().values().stream()
                     .filter(node -> node.role() == NodeRole.VOTER && !except.contains(node.id()))

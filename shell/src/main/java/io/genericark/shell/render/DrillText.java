@@ -41,8 +41,7 @@ public final class DrillText {
                 .map(Hierarchy::name)
                 .toList();
         if (!others.isEmpty()) {
-            lines.add(
-                    Message.of("It may also stop or move: {}. They return, too.", Message.words(others)));
+            lines.add(Message.of("It may also stop or move: {}. They return, too.", Message.words(others)));
         }
         lines.add(measurement(plan.probe(), String.valueOf(plan.from())));
         lines.add(objective(DrillChecks.rtoMillis(state, tag)));

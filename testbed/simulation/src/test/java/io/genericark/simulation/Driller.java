@@ -1,6 +1,5 @@
 package io.genericark.simulation;
 
-import io.genericark.core.placement.Colocation;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
@@ -13,6 +12,7 @@ import io.genericark.core.drill.agent.DrillAgent;
 import io.genericark.core.drill.agent.DrillEffect;
 import io.genericark.core.drill.agent.OutageMeter;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.placement.Colocation;
 import io.genericark.core.state.ClusterState;
 import java.util.EnumSet;
 import java.util.List;
@@ -100,7 +100,8 @@ final class Driller implements Invariant {
             if (state.drills().running() != null && chance.happens(0.1)) {
                 operator.ask(Command.CancelDrill.of(state, state.drills().lastId()));
             } else if (state.drills().running() != null && variations.happens(0.5)) {
-                operator.ask(new Command.SetSite(variations.pick(List.copyOf(world.machines())).id, variations.pick(List.of("", "tokyo"))));
+                operator.ask(new Command.SetSite(
+                        variations.pick(List.copyOf(world.machines())).id, variations.pick(List.of("", "tokyo"))));
             } else if (!tags.isEmpty()) {
                 var tag = chance.pick(tags);
                 var cases = Stream.generate(() -> chance.pick(CASES)).limit(1 + chance.below(2));
@@ -109,7 +110,9 @@ final class Driller implements Invariant {
                     var others = new TreeSet<>(List.of(tag));
                     operator.ask(new Command.SetColocation(
                             variations.pick(tags),
-                            variations.happens(0.5) ? Colocation.ANY.neverWith(others) : Colocation.ANY.onlyWith(others)));
+                            variations.happens(0.5)
+                                    ? Colocation.ANY.neverWith(others)
+                                    : Colocation.ANY.onlyWith(others)));
                 }
                 operator.ask(new Command.StartDrill(
                         variations.happens(0.2) ? scheduled(plan) : plan,

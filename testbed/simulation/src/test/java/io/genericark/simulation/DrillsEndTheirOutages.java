@@ -1,6 +1,5 @@
 package io.genericark.simulation;
 
-import java.util.Map;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -19,6 +18,7 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,7 +61,9 @@ final class DrillsEndTheirOutages implements Invariant {
                     && after.placementOf(key).phase() == Phase.OUT
                     && ColocationConstraints.obstacle(after, hierarchy, home) != null) {
                 throw new Violation(
-                        this, world, key + " stays down: " + after.drills().finished().getLast());
+                        this,
+                        world,
+                        key + " stays down: " + after.drills().finished().getLast());
             }
         });
     }
@@ -76,7 +78,9 @@ final class DrillsEndTheirOutages implements Invariant {
                 && !owner.equals(run.home())
                 && !placement.failedOn().containsKey(run.home())
                 && Candidates.obstacleOnRequest(state, hierarchy, run.home()) == null
-                && !Objects.requireNonNull(state.nodes().get(run.home())).health().sick()
+                && !Objects.requireNonNull(state.nodes().get(run.home()))
+                        .health()
+                        .sick()
                 && !Maintenance.includes(state, hierarchy, owner);
     }
 
@@ -132,8 +136,9 @@ final class DrillsEndTheirOutages implements Invariant {
     /** It follows the drilled service, or has to make way for it, with or without another node. */
     private void addNeighbour(ClusterState state, Tag drilled, NodeId target) {
         var policy = Objects.requireNonNull(state.resources().get(drilled)).policy();
-        world.submit(new Command.CreateResource(Resource.of(NEIGHBOUR, KitHost.PLAIN, NEIGHBOUR.value(), new TreeMap<>())
-                .with(policy)));
+        world.submit(
+                new Command.CreateResource(Resource.of(NEIGHBOUR, KitHost.PLAIN, NEIGHBOUR.value(), new TreeMap<>())
+                        .with(policy)));
         var others = new TreeSet<>(List.of(drilled));
         var follows = chance.happens(0.3);
         world.submit(new Command.SetColocation(

@@ -92,8 +92,10 @@ final class HealthyServicesStay implements Invariant {
         var isSwitchover = run.stage() == DrillRun.Stage.WAITING && run.step() == DrillCase.SWITCHOVER;
         return Hierarchies.of(after, tag).members().stream()
                 .anyMatch(member -> isSwitchover
-                        ? member.equals(run.plan().tag()) && next.equals(run.plan().to())
-                        : next.equals(run.homes().get(Hierarchies.of(before, member).key())));
+                        ? member.equals(run.plan().tag())
+                                && next.equals(run.plan().to())
+                        : next.equals(
+                                run.homes().get(Hierarchies.of(before, member).key())));
     }
 
     private static boolean isByPolicy(ClusterState state, Tag tag, NodeId owner) {

@@ -68,7 +68,8 @@ final class Mutation {
                 world.invariants.add(new LateAdoption());
             }
             world.wills = removed == Safeguard.WILL_AFTER_RELEASE || removed == Safeguard.WILL_NAMES_INCARNATION;
-            world.driller.occur = removed == Safeguard.DRILL_FAULT_NAMES_INCARNATION || removed == Safeguard.DRILL_RETURNS_DESPITE_OUTAGE;
+            world.driller.occur = removed == Safeguard.DRILL_FAULT_NAMES_INCARNATION
+                    || removed == Safeguard.DRILL_RETURNS_DESPITE_OUTAGE;
             world.backlogs = false;
             world.clockSteps.none();
             if (removed == Safeguard.FROZEN_FOR_ONE_HEARTBEAT || removed == Safeguard.STALLED_NODE_DOES_NOT_THAW) {
@@ -106,7 +107,8 @@ final class Mutation {
     static Plan plan(Safeguard removed, long seed) {
         var plan = Plan.of(seed).kits(0).pauses(0).slowReleases(0).disks(0).maintained(0);
         return switch (removed) {
-            case DRILL_FAULT_NAMES_INCARNATION, DRILL_RETURNS_DESPITE_OUTAGE -> DrillSimulationTest.plan(plan.small(3, Timing.DEFAULT));
+            case DRILL_FAULT_NAMES_INCARNATION, DRILL_RETURNS_DESPITE_OUTAGE ->
+                DrillSimulationTest.plan(plan.small(3, Timing.DEFAULT));
             case PROMISE_COVERS_DRIFT -> plan.small(3, COARSE_CLOCKS).only(Map.of(ISOLATE, 4, MUTE, 2), 1_500);
             case PROMISE_AFTER_RESTART ->
                 plan.small(3, Timing.WAN).only(Map.of(KILL_NODE, 6, FILTER_DATAGRAMS, 6), 1_500);

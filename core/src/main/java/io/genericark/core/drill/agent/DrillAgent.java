@@ -14,7 +14,6 @@ import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.node.Activity;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.genericark.shell.command.cluster;
 
-import io.genericark.core.state.Feature;
 import io.genericark.core.Message;
 import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;

@@ -69,7 +69,7 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
             name = "cancel",
             description =
                     "Cancels a drill. A step that has begun comes to its end, and the service returns to its node."
- + " A drill that is ending already waits no longer.")
+                            + " A drill that is ending already waits no longer.")
     int cancel(
             @Parameters(
                             paramLabel = "ID",

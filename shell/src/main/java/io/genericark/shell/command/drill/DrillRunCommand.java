@@ -1,8 +1,5 @@
 package io.genericark.shell.command.drill;
 
-import io.genericark.core.state.Hierarchies;
-import io.genericark.core.state.Feature;
-import java.util.TreeSet;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -15,6 +12,8 @@ import io.genericark.core.drill.DrillRun;
 import io.genericark.core.health.DrillProblems;
 import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
@@ -33,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -132,7 +132,8 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         var resolved = DrillChecks.resolved(state, plan);
         var text = DrillCommand.text(ark()).plan(state, resolved);
         if (onlyPlan) {
-            DrillCommand.print(ark(), snapshot, DrillView.of(Drill.requested(0, resolved, "", new TreeSet<>())), () -> text);
+            DrillCommand.print(
+                    ark(), snapshot, DrillView.of(Drill.requested(0, resolved, "", new TreeSet<>())), () -> text);
             return Exit.HAS_CHANGES.code();
         }
         ark().tell(text.stripTrailing());

@@ -1,14 +1,14 @@
 package io.genericark.shell.command.node;
 
-import io.genericark.core.command.Command.EndMode;
-import io.genericark.core.state.Feature;
 import io.genericark.admin.DisruptionBudget;
 import io.genericark.admin.DisruptionBudget.Later;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;

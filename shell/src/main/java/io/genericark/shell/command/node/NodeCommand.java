@@ -1,16 +1,16 @@
 package io.genericark.shell.command.node;
 
-import io.genericark.core.command.Command.EndMode;
-import io.genericark.core.rules.NodeModes;
-import io.genericark.core.state.Feature;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.ConfirmLost;
 import io.genericark.core.command.Command.ConfirmReleased;
+import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.machine.ReleaseConfirmations;
+import io.genericark.core.rules.NodeModes;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeMode;
+import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
@@ -96,7 +96,8 @@ public final class NodeCommand extends Subcommand {
     }
 
     @Command(name = "resume", description = "Lets a node in standby run resources again.")
-    int resume(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) throws InterruptedException {
+    int resume(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node)
+            throws InterruptedException {
         return end(ark(), node, NodeMode.STANDBY);
     }
 
