@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.authoring.Scratch;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class KitsPageIT {
                 System.getProperty("ark.dist"),
                 ReferencePage.ROOT.resolve("build/dist").toString()));
 
-        var loaded = Scratch.kits(ReferencePage.ROOT.resolve("scripts"), dist.resolve("plugins"));
+        var loaded = Scratch.kits(ReferencePage.ROOT.resolve("scripts"), dist.resolve("plugins"), Set.of());
 
         assertThat(loaded.refused()).isEmpty();
         KitsPage.generate(loaded.kits()).assertCurrent();

@@ -284,8 +284,7 @@ final class Convergence<S, T extends Change> {
         try {
             underWay.acquire();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new KitException(Kind.TRANSIENT, targetOf(change) + " was not written", "it was cancelled", "", e);
+            throw Parallel.cancelled(targetOf(change) + " was not written", e);
         }
     }
 
@@ -341,8 +340,7 @@ final class Convergence<S, T extends Change> {
         try {
             pause.sleep(time);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new KitException(Kind.TRANSIENT, "the action did not finish", "it was cancelled", "", e);
+            throw Parallel.cancelled("the action did not finish", e);
         }
     }
 

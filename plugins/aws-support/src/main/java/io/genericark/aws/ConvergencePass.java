@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class ConvergencePass<T extends Change> {
 
     private final Map<String, List<T>> changes;
-    private final Outside outside;
+    /** Why a target outside this pass is not in its desired state; empty if it is. */
+    private final Function<String, Optional<KitException>> outside;
+
     private final Write<T> write;
     private final Map<String, CompletableFuture<Optional<KitException>>> ends = new LinkedHashMap<>();
     private final Set<String> begun = ConcurrentHashMap.newKeySet();
-
-    /** Why a target outside this pass is not in its desired state; empty if it is. */
-    interface Outside {
-        Optional<KitException> failure(String target);
-    }
 
     /** Makes one change. */
     interface Write<T> {
@@ -47,7 +45,7 @@ final class ConvergencePass<T extends Change> {
         void make(T change, Runnable begun) throws KitException;
     }
 
-    ConvergencePass(List<T> changes, Outside outside, Write<T> write) {
+    ConvergencePass(List<T> changes, Function<String, Optional<KitException>> outside, Write<T> write) {
         this.changes = awaitedFirst(changes).stream()
                 .collect(Collectors.groupingBy(
                         change -> change.step().target(), LinkedHashMap::new, Collectors.toList()));
@@ -83,8 +81,7 @@ final class ConvergencePass<T extends Change> {
                 changes.keySet().forEach(target -> pieces.put(target, threads.submit(() -> piece(target))));
                 await(pieces, putOff, deadline);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new KitException(Kind.TRANSIENT, "the action did not finish", "it was cancelled", "", e);
+                throw Parallel.cancelled("the action did not finish", e);
             } finally {
                 threads.shutdownNow();
             }
@@ -178,7 +175,7 @@ final class ConvergencePass<T extends Change> {
     private void awaitOthers(T change) throws KitException, InterruptedException {
         for (String other : change.after()) {
             CompletableFuture<Optional<KitException>> end = ends.get(other);
-            Optional<KitException> failure = end == null ? outside.failure(other) : joined(end);
+            Optional<KitException> failure = end == null ? outside.apply(other) : joined(end);
             if (failure.isPresent()) {
                 throw held(change.step().target(), failure.get());
             }

@@ -40,6 +40,16 @@ public record Reconciliation<T extends Change>(
                 service, writes.isEmpty() ? changes.stream().limit(1).toList() : writes, obstacles, remarks);
     }
 
+    /** Out of service until these changes are made. */
+    public static <T extends Change> Reconciliation<T> pending(List<T> changes) {
+        return new Reconciliation<>(ServiceState.OUT_OF_SERVICE, changes, List.of(), List.of());
+    }
+
+    /** In service, with nothing to change. */
+    public static <T extends Change> Reconciliation<T> inService(String... remarks) {
+        return new Reconciliation<>(ServiceState.IN_SERVICE, List.of(), List.of(), List.of(remarks));
+    }
+
     /** No changes, because of this obstacle. */
     public static <T extends Change> Reconciliation<T> impossible(ServiceState service, KitException obstacle) {
         return new Reconciliation<>(service, List.of(), List.of(obstacle), List.of());
@@ -47,7 +57,6 @@ public record Reconciliation<T extends Change>(
 
     /** The changes of a remove, which is done when none is left. */
     static <T extends Change> Reconciliation<T> ofRemove(List<T> changes) {
-        ServiceState done = changes.isEmpty() ? ServiceState.IN_SERVICE : ServiceState.OUT_OF_SERVICE;
-        return new Reconciliation<>(done, changes, List.of(), List.of());
+        return changes.isEmpty() ? inService() : pending(changes);
     }
 }

@@ -146,7 +146,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
             throws KitException {
         S seen;
         try {
-            seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
+            seen = read(ctx, this::observe);
         } catch (KitException e) {
             List<Finding> unseen = new ArrayList<>(List.of(PreflightFindings.unseen(e)));
             unseen.addAll(surroundings());
@@ -191,8 +191,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     @Override
     public final Health quickCheck(KitContext ctx) {
         try {
-            S seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> glance(ctx));
-            return health(plan(ctx.parameters(), seen).due());
+            return health(observeAndPlan(ctx, this::plan, this::glance).due());
         } catch (KitException e) {
             return Health.unknown(String.valueOf(e.getMessage()));
         }
@@ -259,7 +258,10 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     /** Reads the state and plans. */
     final Reconciliation<T> observeAndPlan(KitContext ctx, Planner<S, T> planner, Observer<S> observer)
             throws KitException {
-        return planner.plan(
-                ctx.parameters(), Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observer.at(ctx)));
+        return planner.plan(ctx.parameters(), read(ctx, observer));
+    }
+
+    private S read(KitContext ctx, Observer<S> observer) throws KitException {
+        return Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observer.at(ctx));
     }
 }

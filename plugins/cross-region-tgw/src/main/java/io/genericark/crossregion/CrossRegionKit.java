@@ -12,8 +12,8 @@ import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.Snapshottable;
 import io.genericark.api.Traceable;
+import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.ServiceState;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.CallBounds;
@@ -55,7 +55,7 @@ import org.pf4j.Extension;
  * still missing elsewhere are pending. {@code remove} keeps the routes: the next node replaces them.
  */
 @Extension
-public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
+public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
         implements Traceable, Preflight, DeepCheck, Snapshottable {
 
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
@@ -78,7 +78,6 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     /** More than EC2 allows one place at once, and few enough for a small machine to finish within the longest call. */
     private static final int WIDTH = 96;
 
-    private final AwsNode node;
     private final TopologyObserver observer = new TopologyObserver();
     private final KnownRoutes known = new KnownRoutes();
     private final Supplier<RequestBudget> fullBudget;
@@ -92,14 +91,8 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     }
 
     CrossRegionKit(AwsNode node, Pause pause, Supplier<RequestBudget> fullBudget) {
-        super(pause);
-        this.node = node;
+        super(DESCRIPTOR, node, pause);
         this.fullBudget = fullBudget;
-    }
-
-    @Override
-    public KitDescriptor descriptor() {
-        return DESCRIPTOR;
     }
 
     @Override
@@ -119,12 +112,7 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
     public List<Trace> trace(KitContext ctx) throws KitException {
         Observation seen = Parallel.call(ctx.timeLeft(), "the trace", () -> observe(ctx));
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
-        return new WalkReport(
-                        settings,
-                        seen.topology(),
-                        access(ctx, settings, seen, settings.accessRules()),
-                        own(seen).id())
-                .traces();
+        return walks(ctx, settings, seen, seen.topology()).traces();
     }
 
     @Override
@@ -170,6 +158,12 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
                 .faults(plan.service(), ctx.tag());
     }
 
+    private WalkReport walks(KitContext ctx, CrossRegionSettings settings, Observation seen, Topology topology)
+            throws KitException {
+        AccessRules access = access(ctx, settings, seen, settings.accessRules());
+        return new WalkReport(settings, topology, access, own(seen).id());
+    }
+
     /** Leaves half of the action's time for what follows. */
     private AccessRules access(
             KitContext ctx, CrossRegionSettings settings, Observation seen, Set<AccessRules.Kind> kinds)
@@ -213,24 +207,17 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
                 Topology walked = plan.service() == ServiceState.IN_SERVICE
                         ? seen.topology()
                         : AppliedPlan.of(seen.topology(), plan.changes());
-                all.addAll(new WalkReport(
-                                settings,
-                                walked,
-                                access(ctx, settings, seen, settings.accessRules()),
-                                own(seen).id())
-                        .allFaults(plan.service(), ctx.tag()));
+                all.addAll(walks(ctx, settings, seen, walked).allFaults(plan.service(), ctx.tag()));
             }
             return all;
         });
     }
 
     private Examination.Trier trier(KitContext ctx, CrossRegionSettings settings) {
-        return place -> new Ec2Writes(trial(ctx, settings, settings.rights(place)));
-    }
-
-    @Override
-    protected List<Finding> surroundings() {
-        return node.clockFindings();
+        return place -> {
+            RegionAccess where = settings.rights(place);
+            return new Ec2Writes(node.ec2Trial(settings.node(), where.region(), where.role(), CallBounds.of(ctx)));
+        };
     }
 
     @Override
@@ -276,9 +263,8 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
 
     @Override
     protected void apply(KitContext ctx, VipChange change) throws KitException {
-        CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
-        RegionAccess where = settings.rights(change.place());
-        new Ec2Writes(node.ec2(settings.node(), where.region(), where.role(), CallBounds.of(ctx))).make(change);
+        RegionAccess where = CrossRegionSettings.of(ctx.parameters()).rights(change.place());
+        new Ec2Writes(calls(ctx).apply(where)).make(change);
     }
 
     private ObservationRequest request(KitContext ctx) throws KitException {
@@ -290,11 +276,6 @@ public final class CrossRegionKit extends ReconcilingKit<Observation, VipChange>
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         CallBounds bounds = CallBounds.of(ctx);
         return where -> node.ec2(settings.node(), where.region(), where.role(), bounds);
-    }
-
-    /** The same calls as dry runs. */
-    private Ec2Calls trial(KitContext ctx, CrossRegionSettings settings, RegionAccess where) throws KitException {
-        return node.ec2Trial(settings.node(), where.region(), where.role(), CallBounds.of(ctx));
     }
 
     /** This instance's own interface exists as long as the instance runs, so the region or the endpoint must be wrong. */

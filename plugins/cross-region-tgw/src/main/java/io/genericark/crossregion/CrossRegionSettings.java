@@ -71,8 +71,7 @@ record CrossRegionSettings(
                     "ARNs of roles to assume in other accounts with route tables; REGION=ARN for one region only"),
             ParameterSpec.optional(
                     "role-external-id", ParameterType.TEXT, "external id that the trust policies of the roles require"),
-            ParameterSpec.optional(
-                    "sts-endpoint", ParameterType.LIST, "custom URL of STS, or one for each region as REGION=URL"),
+            Endpoints.parameter("sts-endpoint", "STS"),
             ParameterSpec.optional(
                     "node-tag",
                     ParameterType.TEXT,
@@ -98,10 +97,7 @@ record CrossRegionSettings(
                     "clients",
                     ParameterType.LIST,
                     "CIDR blocks of the clients, in AWS or on premises: checks then follow these, and no others"),
-            ParameterSpec.optional(
-                    "direct-connect-endpoint",
-                    ParameterType.LIST,
-                    "custom URL of Direct Connect, or one for each region as REGION=URL"));
+            Endpoints.parameter("direct-connect-endpoint", "Direct Connect"));
 
     static CrossRegionSettings of(Parameters given) throws KitException {
         return ParameterReader.read(() -> new CrossRegionSettings(
@@ -115,7 +111,7 @@ record CrossRegionSettings(
                         tables(given.list("exclude-tables")),
                         given.flag("create-missing") ? Missing.CREATE : Missing.LEAVE),
                 new Clients(each(given, "clients", CidrBlock::parse), each(given, "ports", PortRange::ofService)),
-                Endpoints.parse("direct-connect-endpoint", given.list("direct-connect-endpoint")),
+                Endpoints.of(given, "direct-connect-endpoint"),
                 NodeSettings.of(given)));
     }
 
@@ -164,7 +160,7 @@ record CrossRegionSettings(
     }
 
     private static List<Account> accounts(Parameters given) {
-        Endpoints endpoints = Endpoints.parse("sts-endpoint", given.list("sts-endpoint"));
+        Endpoints endpoints = Endpoints.of(given, "sts-endpoint");
         Optional<String> externalId = given.find("role-external-id");
         if (externalId.isPresent() && given.list("roles").isEmpty()) {
             throw new IllegalArgumentException(

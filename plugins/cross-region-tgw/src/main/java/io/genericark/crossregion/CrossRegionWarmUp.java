@@ -79,8 +79,7 @@ final class CrossRegionWarmUp {
         plan.changes().forEach(VipChange::step);
         Ec2Writes writes = new Ec2Writes(aws.ec2(REGION));
         for (VipChange change : plan.changes()) {
-            aws.answered(WarmUpClients.EC2_DONE, () -> made(writes, change));
-            aws.refused(WarmUpClients.EC2_REFUSED, () -> made(writes, change));
+            aws.write(() -> writes.make(change));
         }
     }
 
@@ -95,10 +94,5 @@ final class CrossRegionWarmUp {
             observer.everything("vip", "warm-up", request, where -> ec2, AMPLE);
             return observer.routes("vip", request, where -> ec2, AMPLE).topology();
         });
-    }
-
-    private static VipChange made(Ec2Writes writes, VipChange change) throws KitException {
-        writes.make(change);
-        return change;
     }
 }

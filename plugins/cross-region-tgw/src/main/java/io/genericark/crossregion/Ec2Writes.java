@@ -1,7 +1,6 @@
 package io.genericark.crossregion;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.aws.calls.VpcRoute;
 import io.genericark.aws.vip.plan.NextHop;
@@ -9,9 +8,8 @@ import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.plan.VipChange.RouteChange;
 import io.genericark.aws.vip.plan.VipChange.SourceDestCheckOff;
 import io.genericark.aws.vip.topology.Destination;
-import software.amazon.awssdk.services.ec2.model.CreateTransitGatewayRouteRequest;
-import software.amazon.awssdk.services.ec2.model.ModifyTransitGatewayPrefixListReferenceRequest;
-import software.amazon.awssdk.services.ec2.model.ReplaceTransitGatewayRouteRequest;
+import java.util.function.Function;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** The writing calls of EC2 at one place. Each is sent at most once, and fails INDETERMINATE if its outcome is unknown. */
 record Ec2Writes(Ec2Calls ec2) {
@@ -48,41 +46,41 @@ record Ec2Writes(Ec2Calls ec2) {
         }
     }
 
-    private static AwsCall call(RouteChange change, String done) {
-        return AwsCall.write(
-                "ec2:" + change.operation(),
-                change.place().region(),
-                "route " + change.destination() + " in " + change.table() + " was not " + done);
+    private void send(RouteChange change, String done, Function<Ec2Client, ?> call) throws KitException {
+        String what = "route " + change.destination() + " in " + change.table() + " was not " + done;
+        ec2.write("ec2:" + change.operation(), what, call);
     }
 
     private void replace(RouteChange change, String attachment) throws KitException {
-        ReplaceTransitGatewayRouteRequest request = ReplaceTransitGatewayRouteRequest.builder()
-                .transitGatewayRouteTableId(change.table().value())
-                .destinationCidrBlock(change.destination().toString())
-                .transitGatewayAttachmentId(attachment)
-                .overrideConfiguration(ec2.bounds().write())
-                .build();
-        call(change, "replaced").run(() -> ec2.writer().replaceTransitGatewayRoute(request));
+        send(
+                change,
+                "replaced",
+                client -> client.replaceTransitGatewayRoute(request -> request.transitGatewayRouteTableId(
+                                change.table().value())
+                        .destinationCidrBlock(change.destination().toString())
+                        .transitGatewayAttachmentId(attachment)
+                        .overrideConfiguration(ec2.writeLimit())));
     }
 
     private void create(RouteChange change, String attachment) throws KitException {
-        CreateTransitGatewayRouteRequest request = CreateTransitGatewayRouteRequest.builder()
-                .transitGatewayRouteTableId(change.table().value())
-                .destinationCidrBlock(change.destination().toString())
-                .transitGatewayAttachmentId(attachment)
-                .overrideConfiguration(ec2.bounds().write())
-                .build();
-        call(change, "created").run(() -> ec2.writer().createTransitGatewayRoute(request));
+        send(
+                change,
+                "created",
+                client -> client.createTransitGatewayRoute(request -> request.transitGatewayRouteTableId(
+                                change.table().value())
+                        .destinationCidrBlock(change.destination().toString())
+                        .transitGatewayAttachmentId(attachment)
+                        .overrideConfiguration(ec2.writeLimit())));
     }
 
     private void refer(RouteChange change, String prefixList, String attachment) throws KitException {
-        ModifyTransitGatewayPrefixListReferenceRequest request =
-                ModifyTransitGatewayPrefixListReferenceRequest.builder()
-                        .transitGatewayRouteTableId(change.table().value())
+        send(
+                change,
+                "replaced",
+                client -> client.modifyTransitGatewayPrefixListReference(request -> request.transitGatewayRouteTableId(
+                                change.table().value())
                         .prefixListId(prefixList)
                         .transitGatewayAttachmentId(attachment)
-                        .overrideConfiguration(ec2.bounds().write())
-                        .build();
-        call(change, "replaced").run(() -> ec2.writer().modifyTransitGatewayPrefixListReference(request));
+                        .overrideConfiguration(ec2.writeLimit())));
     }
 }

@@ -25,16 +25,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The preflight findings of this kit: from the observed state, and from dry runs of the writes. */
-final class Examination {
-
-    private final CrossRegionSettings wanted;
-    private final Observation seen;
-
-    Examination(CrossRegionSettings wanted, Observation seen) {
-        this.wanted = wanted;
-        this.seen = seen;
-    }
-
+record Examination(CrossRegionSettings wanted, Observation seen) {
     /** Makes a call on a client that sends dry runs only. */
     interface Trier {
         Ec2Writes at(Place place) throws KitException;
@@ -60,7 +51,8 @@ final class Examination {
 
         addNodes(all);
         addStrangers(all);
-        List<DryRuns.Attempt> attempts = Trial.writes(wanted, seen, own).stream()
+        List<VipChange> writes = new Trial(wanted, seen, own).writes();
+        List<DryRuns.Attempt> attempts = writes.stream()
                 .map(write -> new DryRuns.Attempt(
                         Trial.name(write),
                         whenRefused(write, own),

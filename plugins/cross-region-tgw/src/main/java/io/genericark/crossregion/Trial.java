@@ -26,29 +26,15 @@ import java.util.stream.Collectors;
  * Selects writes for the dry runs: of all writes that a restore may need, one of each operation for each VPC and each transit
  * gateway, because dry runs count towards EC2's request quota, too. Pure.
  */
-final class Trial {
+record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
 
     /** A placeholder for another interface; no interface has this id. */
     private static final EniId ELSEWHERE = new EniId("eni-00000000");
 
-    private final CrossRegionSettings wanted;
-    private final Observation seen;
-    private final Eni own;
-
-    private Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
-        this.wanted = wanted;
-        this.seen = seen;
-        this.own = own;
-    }
-
-    /** The writes needed if every route pointed elsewhere and this node's source/dest check were on. */
-    static List<VipChange> writes(CrossRegionSettings wanted, Observation seen, Eni own) {
-        return new Trial(wanted, seen, own).writes();
-    }
-
     private record Alike(Place place, String operation, String of) {}
 
-    private List<VipChange> writes() {
+    /** The writes needed if every route pointed elsewhere and this node's source/dest check were on. */
+    List<VipChange> writes() {
         Map<String, String> owners = new HashMap<>();
         seen.topology()
                 .routeTables()
@@ -117,6 +103,6 @@ final class Trial {
     }
 
     private boolean isOfVip(Destination destination) {
-        return wanted.vips().stream().anyMatch(vip -> destination.prefix(vip) == vip.prefix());
+        return wanted.vips().stream().anyMatch(vip -> destination.isOf(vip));
     }
 }

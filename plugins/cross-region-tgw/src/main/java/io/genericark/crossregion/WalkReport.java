@@ -134,7 +134,7 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
                         && inVpc.subnets().stream()
                                 .flatMap(subnet -> index.tableOf(subnet).stream())
                                 .flatMap(table -> table.routes().stream())
-                                .anyMatch(route -> route.destination().prefix(vip) == vip.prefix()));
+                                .anyMatch(route -> route.destination().isOf(vip)));
     }
 
     private static Preflight.Finding fault(CidrBlock vip, PacketPath path, String next) {

@@ -104,7 +104,7 @@ final class RandomTopology {
 
     private void addGateway(String region) {
         Place place = any(places.stream().filter(p -> p.region().equals(region)).toList());
-        Tgw tgw = new Tgw(new TgwId(id("tgw")), place);
+        Tgw tgw = new Tgw(new TgwId(id("tgw")), place, Optional.empty());
         tgws.add(tgw);
         List<TableId> own = new ArrayList<>();
         for (int i = 0; i <= random.nextInt(3); i++) {
@@ -243,7 +243,9 @@ final class RandomTopology {
                 vpc.id(),
                 any(vpc.subnets()).id(),
                 chance(0.2) ? Eni.SourceDestCheck.ON : Eni.SourceDestCheck.OFF,
-                node));
+                node,
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private void writeVpcTables() {

@@ -115,8 +115,10 @@ final class Sketch {
                 new VpcId("vpc-" + letter),
                 subnets.getFirst(),
                 Eni.SourceDestCheck.OFF,
-                Optional.of("node-" + letter)));
-        tgws.add(new Tgw(new TgwId("tgw-" + letter), place(letter)));
+                Optional.of("node-" + letter),
+                Optional.empty(),
+                Optional.empty()));
+        tgws.add(new Tgw(new TgwId("tgw-" + letter), place(letter), Optional.empty()));
         AttachmentId attachment = new AttachmentId("tgw-attach-" + letter);
         attachments.add(new ToVpc(
                 attachment, new TgwId("tgw-" + letter), new VpcId("vpc-" + letter), subnets, State.AVAILABLE));
@@ -222,7 +224,7 @@ final class Sketch {
 
     /** A second gateway {@code tgw-X2} of a region, to which its VPC is attached in both zones, with the table {@code tgw-rtb-X2}. */
     Sketch secondGateway(String letter) {
-        tgws.add(new Tgw(new TgwId("tgw-" + letter + "2"), place(letter)));
+        tgws.add(new Tgw(new TgwId("tgw-" + letter + "2"), place(letter), Optional.empty()));
         AttachmentId id = new AttachmentId("tgw-attach-" + letter + "2");
         attachments.add(new ToVpc(
                 id,
@@ -263,6 +265,8 @@ final class Sketch {
                 new VpcId("vpc-" + letter),
                 subnet(letter, 1),
                 Eni.SourceDestCheck.OFF,
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
         return this;
     }
@@ -438,7 +442,9 @@ final class Sketch {
                 new VpcId("vpc-" + letter),
                 subnet(letter, 2),
                 Eni.SourceDestCheck.OFF,
-                Optional.of("node-" + name)));
+                Optional.of("node-" + name),
+                Optional.empty(),
+                Optional.empty()));
         return this;
     }
 
@@ -450,7 +456,9 @@ final class Sketch {
                 new VpcId("vpc-" + name),
                 subnet(name, 1),
                 Eni.SourceDestCheck.OFF,
-                node));
+                node,
+                Optional.empty(),
+                Optional.empty()));
         return this;
     }
 

@@ -8,8 +8,8 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
+import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
@@ -33,8 +33,7 @@ import org.pf4j.Extension;
  * no release step: an attached volume that nothing uses is harmless, and the next node detaches it.
  */
 @Extension
-public final class EbsVolumeKit extends ReconcilingKit<ObservedVolume, VolumeChange>
-        implements Preflight, StandbyCheck {
+public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> implements Preflight, StandbyCheck {
 
     /** A restore may have to wait until fencing has stopped the former owner's instance. */
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
@@ -47,7 +46,6 @@ public final class EbsVolumeKit extends ReconcilingKit<ObservedVolume, VolumeCha
 
     private static final String END_THE_USE = "unmount it, or deactivate what holds it, such as an LVM volume group";
 
-    private final AwsNode node;
     private final BlockDevices devices;
     private final DetachmentClock detachments;
 
@@ -57,15 +55,9 @@ public final class EbsVolumeKit extends ReconcilingKit<ObservedVolume, VolumeCha
     }
 
     EbsVolumeKit(AwsNode node, BlockDevices devices, Pause pause, LongSupplier nanos) {
-        super(pause);
-        this.node = node;
+        super(DESCRIPTOR, node, pause);
         this.devices = devices;
         this.detachments = new DetachmentClock(nanos);
-    }
-
-    @Override
-    public KitDescriptor descriptor() {
-        return DESCRIPTOR;
     }
 
     /**
@@ -107,11 +99,6 @@ public final class EbsVolumeKit extends ReconcilingKit<ObservedVolume, VolumeCha
                     node.ec2Trial(settings.node(), observed.region(), Optional.empty(), CallBounds.of(ctx)));
             return new VolumeExamination(settings, observed, trial).findings(ctx.timeLeft());
         });
-    }
-
-    @Override
-    protected List<Finding> surroundings() {
-        return node.clockFindings();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.ebsvolume.ObservedVolume.Phase;
 import io.genericark.ebsvolume.VolumeChange.Force;
@@ -30,10 +29,12 @@ record VolumeApi(Ec2Calls ec2) {
 
     ObservedVolume.Volume volume(String id) throws KitException {
         String unread = id + " was not read";
-        return AwsCall.read("ec2:DescribeVolumes", ec2.region(), unread)
-                .run(() -> ec2.reader()
-                        .describeVolumes(request -> request.filters(Ec2Calls.filter("volume-id", id))
-                                .overrideConfiguration(ec2.bounds().read())))
+        return ec2
+                .read(
+                        "ec2:DescribeVolumes",
+                        unread,
+                        client -> client.describeVolumes(request -> request.filters(Ec2Calls.filter("volume-id", id))
+                                .overrideConfiguration(ec2.readLimit())))
                 .volumes()
                 .stream()
                 .findFirst()
@@ -48,10 +49,12 @@ record VolumeApi(Ec2Calls ec2) {
     /** Those of the instances that EC2 knows, by id. */
     Map<String, ObservedVolume.Instance> instances(Collection<String> ids) throws KitException {
         Filter filter = Filter.builder().name("instance-id").values(ids).build();
-        return AwsCall.read("ec2:DescribeInstances", ec2.region(), "the nodes' instances were not read")
-                .run(() -> ec2.reader()
-                        .describeInstances(request -> request.filters(filter)
-                                .overrideConfiguration(ec2.bounds().read())))
+        return ec2
+                .read(
+                        "ec2:DescribeInstances",
+                        "the nodes' instances were not read",
+                        client -> client.describeInstances(
+                                request -> request.filters(filter).overrideConfiguration(ec2.readLimit())))
                 .reservations()
                 .stream()
                 .flatMap(reservation -> reservation.instances().stream())
@@ -61,12 +64,13 @@ record VolumeApi(Ec2Calls ec2) {
     /** Fails TRANSIENT if the name is taken: another resource may just have chosen the same one. */
     void attach(String volume, String instance, String deviceName) throws KitException {
         try {
-            AwsCall.write(ATTACH, ec2.region(), volume + " was not attached to " + instance)
-                    .run(() -> ec2.writer()
-                            .attachVolume(request -> request.volumeId(volume)
-                                    .instanceId(instance)
-                                    .device(deviceName)
-                                    .overrideConfiguration(ec2.bounds().write())));
+            ec2.write(
+                    ATTACH,
+                    volume + " was not attached to " + instance,
+                    client -> client.attachVolume(request -> request.volumeId(volume)
+                            .instanceId(instance)
+                            .device(deviceName)
+                            .overrideConfiguration(ec2.writeLimit())));
         } catch (KitException e) {
             // EC2 has no code of its own for this: it is an InvalidParameterValue
             if (e.why().contains("Attachment point " + deviceName + " is already in use")) {
@@ -82,12 +86,13 @@ record VolumeApi(Ec2Calls ec2) {
     }
 
     void detach(String volume, String instance, Force force) throws KitException {
-        AwsCall.write(DETACH, ec2.region(), volume + " was not detached from " + instance)
-                .run(() -> ec2.writer()
-                        .detachVolume(request -> request.volumeId(volume)
-                                .instanceId(instance)
-                                .force(force == Force.YES)
-                                .overrideConfiguration(ec2.bounds().write())));
+        ec2.write(
+                DETACH,
+                volume + " was not detached from " + instance,
+                client -> client.detachVolume(request -> request.volumeId(volume)
+                        .instanceId(instance)
+                        .force(force == Force.YES)
+                        .overrideConfiguration(ec2.writeLimit())));
     }
 
     private static ObservedVolume.Volume seen(Volume it) {

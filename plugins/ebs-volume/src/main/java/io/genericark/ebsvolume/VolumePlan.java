@@ -1,5 +1,8 @@
 package io.genericark.ebsvolume;
 
+import static io.genericark.aws.Reconciliation.inService;
+import static io.genericark.aws.Reconciliation.pending;
+
 import io.genericark.api.KitException;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.ServiceState;
@@ -142,14 +145,6 @@ final class VolumePlan {
 
     private boolean isOwn(Attachment attachment) {
         return attachment.instance().equals(observed.own().instance());
-    }
-
-    private static Reconciliation<VolumeChange> pending(List<VolumeChange> steps) {
-        return new Reconciliation<>(ServiceState.OUT_OF_SERVICE, steps, List.of(), List.of());
-    }
-
-    private static Reconciliation<VolumeChange> inService() {
-        return new Reconciliation<>(ServiceState.IN_SERVICE, List.of(), List.of(), List.of());
     }
 
     private List<String> remarks() {

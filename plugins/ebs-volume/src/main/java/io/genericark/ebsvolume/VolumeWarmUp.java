@@ -31,12 +31,9 @@ final class VolumeWarmUp {
         VolumeApi api = new VolumeApi(aws.ec2("us-east-1"));
         aws.answered(VOLUMES, () -> api.volume(VOLUME));
         aws.answered(INSTANCES, () -> api.instances(List.of(INSTANCE)));
-        WarmUpClients.Call<String> move = () -> {
+        aws.write(() -> {
             api.detach(VOLUME, INSTANCE, Force.NO);
             api.attach(VOLUME, INSTANCE, "/dev/sdf");
-            return VOLUME;
-        };
-        aws.answered(WarmUpClients.EC2_DONE, move);
-        aws.refused(WarmUpClients.EC2_REFUSED, move);
+        });
     }
 }

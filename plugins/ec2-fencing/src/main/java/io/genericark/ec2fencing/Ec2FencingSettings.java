@@ -4,11 +4,9 @@ import io.genericark.api.KitException;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.api.Parameters;
-import io.genericark.aws.calls.Endpoints;
 import io.genericark.aws.identity.NodeSettings;
 import io.genericark.aws.identity.ParameterReader;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The parameters of the kit, parsed.
@@ -48,20 +46,15 @@ record Ec2FencingSettings(String instance, Shutdown shutdown, boolean startsAgai
                     ParameterType.TEXT,
                     ParameterReader.AUTO,
                     "AWS region of the instance: auto = this one's"),
-            ParameterSpec.optional(
-                    "endpoint", ParameterType.LIST, "custom URL of the EC2 API, or one for each region as REGION=URL"),
-            ParameterSpec.optional("imds", ParameterType.TEXT, "custom URL of the instance metadata service"));
+            NodeSettings.ENDPOINT,
+            NodeSettings.IMDS);
 
     static Ec2FencingSettings of(Parameters given) throws KitException {
         return ParameterReader.read(() -> new Ec2FencingSettings(
                 instance(given.text("instance-id")),
                 given.flag("skip-os-shutdown") ? Shutdown.HARD : Shutdown.GRACEFUL,
                 given.flag("start-again"),
-                new NodeSettings(
-                        Optional.empty(),
-                        ParameterReader.unlessAuto(given, "region"),
-                        Endpoints.parse("endpoint", given.list("endpoint")),
-                        given.find("imds"))));
+                NodeSettings.withoutEni(given)));
     }
 
     private static String instance(String text) {

@@ -1,14 +1,12 @@
 package io.genericark.ec2fencing;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.Ec2Calls;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.DeviceType;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceAttributeName;
 import software.amazon.awssdk.services.ec2.model.InstanceState;
-import software.amazon.awssdk.services.ec2.model.InstanceStateChange;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** The EC2 calls of this kit, for one instance and one action. Methods block, limited by the time of the action. */
@@ -19,12 +17,13 @@ record InstanceApi(Ec2Calls ec2, String instance) {
 
     /** Empty if EC2 knows no such instance in the region, or does not show it to this caller. */
     Optional<ObservedInstance> find() throws KitException {
-        return AwsCall.read("ec2:DescribeInstances", ec2.region(), "the state of " + instance + " was not read")
-                .run(() -> ec2
-                        .reader()
-                        // an unknown id gives an empty result with a filter, but an error with a parameter
+        return ec2.read(
+                "ec2:DescribeInstances",
+                "the state of " + instance + " was not read",
+                // an unknown id gives an empty result with a filter, but an error with a parameter
+                client -> client
                         .describeInstances(request -> request.filters(Ec2Calls.filter("instance-id", instance))
-                                .overrideConfiguration(ec2.bounds().read()))
+                                .overrideConfiguration(ec2.readLimit()))
                         .reservations()
                         .stream()
                         .flatMap(reservation -> reservation.instances().stream())
@@ -43,43 +42,35 @@ record InstanceApi(Ec2Calls ec2, String instance) {
                 .orElse(InstanceStateName.UNKNOWN_TO_SDK_VERSION);
     }
 
-    /** Asks EC2 to stop the instance; sent once. Returns its state after that, as far as EC2 says it. */
-    InstanceStateName stop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
-        return AwsCall.write("ec2:StopInstances", ec2.region(), instance + " was not stopped")
-                .run(() -> ec2
-                        .writer()
-                        .stopInstances(request -> request.instanceIds(instance)
-                                .force(true)
-                                .skipOsShutdown(shutdown == Ec2FencingSettings.Shutdown.HARD)
-                                .overrideConfiguration(ec2.bounds().write()))
-                        .stoppingInstances()
-                        .stream()
-                        .filter(change -> instance.equals(change.instanceId()))
-                        .findFirst()
-                        .map(InstanceStateChange::currentState)
-                        .map(InstanceApi::state)
-                        .orElse(InstanceStateName.UNKNOWN_TO_SDK_VERSION));
+    /** Asks EC2 to stop the instance; sent once. */
+    void stop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
+        ec2.write(
+                "ec2:StopInstances",
+                instance + " was not stopped",
+                client -> client.stopInstances(request -> request.instanceIds(instance)
+                        .force(true)
+                        .skipOsShutdown(shutdown == Ec2FencingSettings.Shutdown.HARD)
+                        .overrideConfiguration(ec2.writeLimit())));
     }
 
     /** Asks EC2 to start the instance; sent once. */
     void start() throws KitException {
-        AwsCall.write("ec2:StartInstances", ec2.region(), instance + " was not started")
-                .run(() -> ec2.writer()
-                        .startInstances(request -> request.instanceIds(instance)
-                                .overrideConfiguration(ec2.bounds().write())));
+        ec2.write(
+                "ec2:StartInstances",
+                instance + " was not started",
+                client -> client.startInstances(
+                        request -> request.instanceIds(instance).overrideConfiguration(ec2.writeLimit())));
     }
 
     /** Whether the attribute {@code disableApiStop} keeps the instance from being stopped. */
     boolean isStopProtected() throws KitException {
-        return AwsCall.read(
+        return ec2.read(
                         "ec2:DescribeInstanceAttribute",
-                        ec2.region(),
-                        "the stop protection of " + instance + " was not read")
-                .run(() -> ec2.reader()
-                        .describeInstanceAttribute(request -> request.instanceId(instance)
-                                .attribute(InstanceAttributeName.DISABLE_API_STOP)
-                                .overrideConfiguration(ec2.bounds().read()))
-                        .disableApiStop())
+                        "the stop protection of " + instance + " was not read",
+                        client -> client.describeInstanceAttribute(request -> request.instanceId(instance)
+                                        .attribute(InstanceAttributeName.DISABLE_API_STOP)
+                                        .overrideConfiguration(ec2.readLimit()))
+                                .disableApiStop())
                 .value();
     }
 }

@@ -96,7 +96,7 @@ final class RouteSnapshot {
         Set<Target> routed = topology.routeTables().stream()
                 .flatMap(table -> table.routes().stream())
                 .filter(route ->
-                        vips.stream().anyMatch(vip -> route.destination().prefix(vip) == vip.prefix()))
+                        vips.stream().anyMatch(vip -> route.destination().isOf(vip)))
                 .map(route -> route.target())
                 .collect(Collectors.toSet());
         return topology.withEnis(topology.enis().stream()

@@ -11,8 +11,8 @@ import io.genericark.api.Preflight;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.api.Snapshottable;
 import io.genericark.api.Traceable;
+import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Ec2Calls;
@@ -37,7 +37,7 @@ import org.pf4j.Extension;
  * could be replaced.
  */
 @Extension
-public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteChange>
+public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
         implements Traceable, Preflight, Snapshottable {
 
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
@@ -49,7 +49,6 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
             RouteTableSettings.SPECS,
             TIMEOUTS);
 
-    private final AwsNode node;
     private final KnownRoutes known = new KnownRoutes();
 
     /** The kit as the runtime creates it. */
@@ -58,13 +57,7 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
     }
 
     RouteTableKit(AwsNode node, Pause pause) {
-        super(pause);
-        this.node = node;
-    }
-
-    @Override
-    public KitDescriptor descriptor() {
-        return DESCRIPTOR;
+        super(DESCRIPTOR, node, pause);
     }
 
     @Override
@@ -113,7 +106,7 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
         VpcApi trial = trial(ctx, settings, observed.region());
         List<DryRuns.Attempt> attempts = RouteTrial.writes(settings, observed).stream()
                 .map(write -> new DryRuns.Attempt(
-                        RouteTrial.name(settings, write), whenRefused(write, observed), () -> make(trial, write)))
+                        RouteTrial.name(settings, write), whenRefused(write, observed), () -> trial.make(write)))
                 .toList();
         return DryRuns.of(ctx.timeLeft(), attempts);
     }
@@ -124,11 +117,6 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
                         && observed.own().sourceDestCheck() == ObservedRoutes.SourceDestCheck.OFF
                 ? Severity.WARNING
                 : Severity.ERROR;
-    }
-
-    @Override
-    protected List<Finding> surroundings() {
-        return node.clockFindings();
     }
 
     @Override
@@ -167,27 +155,19 @@ public final class RouteTableKit extends ReconcilingKit<ObservedRoutes, RouteCha
 
     @Override
     protected void apply(KitContext ctx, RouteChange change) throws KitException {
-        make(api(ctx, RouteTableSettings.of(ctx.parameters()), change.region()), change);
-    }
-
-    private static void make(VpcApi api, RouteChange change) throws KitException {
-        switch (change) {
-            case RouteChange.ReplaceRoute route -> api.replaceRoute(route.table(), route.vip(), route.to());
-            case RouteChange.CreateRoute route -> api.createRoute(route.table(), route.vip(), route.to());
-            case RouteChange.SwitchOffSourceDestCheck check -> api.switchOffSourceDestCheck(check.eni());
-        }
+        api(ctx, RouteTableSettings.of(ctx.parameters()), change.region()).make(change);
     }
 
     private VpcApi api(KitContext ctx, RouteTableSettings settings, String region) throws KitException {
         CallBounds bounds = CallBounds.of(ctx);
-        return new SdkVpcApi(
+        return new VpcApi(
                 node.ec2(settings.node(), region, bounds), node.ec2(settings.node(), region, settings.role(), bounds));
     }
 
     /** The same calls as dry runs. */
     private VpcApi trial(KitContext ctx, RouteTableSettings settings, String region) throws KitException {
         CallBounds bounds = CallBounds.of(ctx);
-        return new SdkVpcApi(
+        return new VpcApi(
                 node.ec2Trial(settings.node(), region, Optional.empty(), bounds),
                 node.ec2Trial(settings.node(), region, settings.role(), bounds));
     }

@@ -76,12 +76,8 @@ record RouteTableSettings(
                     "ARN of a role to assume in the account that owns the tables, if subnets are shared"),
             ParameterSpec.optional(
                     "role-external-id", ParameterType.TEXT, "external id that the role's trust policy requires"),
-            ParameterSpec.optional(
-                    "sts-endpoint", ParameterType.LIST, "custom URL of STS, or one for each region as REGION=URL"),
-            ParameterSpec.optional(
-                    "direct-connect-endpoint",
-                    ParameterType.LIST,
-                    "custom URL of Direct Connect, or one for each region as REGION=URL"));
+            Endpoints.parameter("sts-endpoint", "STS"),
+            Endpoints.parameter("direct-connect-endpoint", "Direct Connect"));
 
     static RouteTableSettings of(Parameters given) throws KitException {
         return ParameterReader.read(() -> new RouteTableSettings(
@@ -91,7 +87,7 @@ record RouteTableSettings(
                 given.text("source-dest-check").equals("keep") ? Check.KEEP : Check.SWITCH_OFF,
                 ParameterReader.unlessAuto(given, "vpc"),
                 role(given),
-                Endpoints.parse("direct-connect-endpoint", given.list("direct-connect-endpoint")),
+                Endpoints.of(given, "direct-connect-endpoint"),
                 NodeSettings.of(given)));
     }
 
@@ -101,7 +97,7 @@ record RouteTableSettings(
             throw new IllegalArgumentException(
                     "parameter role-external-id: it has no effect without the parameter role");
         }
-        Endpoints endpoints = Endpoints.parse("sts-endpoint", given.list("sts-endpoint"));
+        Endpoints endpoints = Endpoints.of(given, "sts-endpoint");
         return arn.map(it -> new Role(it, given.find("role-external-id"), endpoints));
     }
 }

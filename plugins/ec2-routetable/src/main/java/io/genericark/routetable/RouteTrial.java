@@ -1,6 +1,5 @@
 package io.genericark.routetable;
 
-import io.genericark.aws.Reconciliation;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.routetable.ObservedRoutes.Route;
@@ -37,9 +36,8 @@ final class RouteTrial {
                                 .map(route -> elsewhere(route, own.id()))
                                 .toList()))
                 .toList();
-        Reconciliation<RouteChange> plan =
-                RoutePlan.of(wanted, new ObservedRoutes(observed.region(), own, observed.vpcBlocks(), tables));
-        return plan.changes();
+        return RoutePlan.of(wanted, new ObservedRoutes(observed.region(), own, observed.vpcBlocks(), tables))
+                .changes();
     }
 
     private static Route elsewhere(Route route, EniId own) {

@@ -14,7 +14,6 @@ final class RouteWarmUp {
 
     private static final String REGION = "us-east-1";
     private static final EniId OWN = new EniId("eni-00000000000000001");
-    private static final TableId TABLE = new TableId("rtb-00000000000000001");
     private static final String INTERFACES = """
             <Response><requestId>1</requestId><networkInterfaceSet><item>
               <networkInterfaceId>eni-00000000000000001</networkInterfaceId><vpcId>vpc-1</vpcId><ownerId>1</ownerId>
@@ -41,21 +40,16 @@ final class RouteWarmUp {
     private RouteWarmUp() {}
 
     static void run(WarmUpClients aws) throws KitException {
-        VpcApi api = new SdkVpcApi(aws.ec2(REGION), aws.ec2(REGION));
-        Parameters wanted = Parameters.of(RouteTableSettings.SPECS, Map.of("vip", "198.51.100.1"));
-        CidrBlock vip = RouteTableSettings.of(wanted).vips().getFirst();
+        VpcApi api = new VpcApi(aws.ec2(REGION), aws.ec2(REGION));
+        RouteTableSettings wanted =
+                RouteTableSettings.of(Parameters.of(RouteTableSettings.SPECS, Map.of("vip", "198.51.100.1")));
         ObservedRoutes.Interface own = aws.answered(INTERFACES, () -> api.networkInterface(OWN));
         List<CidrBlock> blocks = aws.answered(VPCS, () -> api.blocks(own.vpc()));
         List<ObservedRoutes.Table> tables = aws.answered(TABLES, () -> api.tables(own.vpc()));
-        Reconciliation<RouteChange> plan =
-                RoutePlan.of(RouteTableSettings.of(wanted), new ObservedRoutes(REGION, own, blocks, tables));
-        plan.changes().forEach(RouteChange::step);
-        aws.answered(WarmUpClients.EC2_DONE, () -> replace(api, vip));
-        aws.refused(WarmUpClients.EC2_REFUSED, () -> replace(api, vip));
-    }
-
-    private static TableId replace(VpcApi api, CidrBlock vip) throws KitException {
-        api.replaceRoute(TABLE, vip, OWN);
-        return TABLE;
+        Reconciliation<RouteChange> plan = RoutePlan.of(wanted, new ObservedRoutes(REGION, own, blocks, tables));
+        for (RouteChange change : plan.changes()) {
+            change.step();
+            aws.write(() -> api.make(change));
+        }
     }
 }

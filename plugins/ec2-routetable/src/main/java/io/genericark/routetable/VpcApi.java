@@ -1,30 +1,125 @@
 package io.genericark.routetable;
 
 import io.genericark.api.KitException;
+import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.VpcRoute;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.Names;
+import io.genericark.aws.network.VpcBlocks;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.Route;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 /**
- * The six EC2 calls that this kit uses, in one region and for one action. Methods block, limited by the time of the action.
- * Thread-safe.
+ * The EC2 calls of this kit, in one region and for one action. Methods block, limited by the time of the action. A write is sent at most
+ * once, and fails INDETERMINATE if its outcome is unknown.
  *
- * <p>Implementations send a write at most once, and fail INDETERMINATE if its outcome is unknown.
+ * @param node calls with the credentials of this node, for its network interface
+ * @param owner calls with the credentials of the account that owns VPC and tables; often the same
  */
-interface VpcApi {
+record VpcApi(Ec2Calls node, Ec2Calls owner) {
+
+    /** The most tables that EC2 returns at once. */
+    private static final int TABLES_AT_ONCE = 100;
 
     /** A network interface of this node; its state says whether it still exists. */
-    ObservedRoutes.Interface networkInterface(EniId eni) throws KitException;
+    ObservedRoutes.Interface networkInterface(EniId eni) throws KitException {
+        return node.find(eni).map(it -> networkInterface(eni, it)).orElse(ObservedRoutes.Interface.gone(eni));
+    }
 
-    /** The IPv4 and IPv6 blocks associated with a VPC. */
-    List<CidrBlock> blocks(String vpc) throws KitException;
+    List<CidrBlock> blocks(String vpc) throws KitException {
+        return owner.read(
+                "ec2:DescribeVpcs",
+                "the CIDR blocks of " + vpc + " were not read",
+                client ->
+                        client
+                                .describeVpcs(request -> request.vpcIds(vpc).overrideConfiguration(owner.readLimit()))
+                                .vpcs()
+                                .stream()
+                                .flatMap(found -> VpcBlocks.of(found).stream())
+                                .toList());
+    }
 
-    /** All route tables of a VPC, from all pages of the result. */
-    List<ObservedRoutes.Table> tables(String vpc) throws KitException;
+    List<ObservedRoutes.Table> tables(String vpc) throws KitException {
+        return owner.read(
+                "ec2:DescribeRouteTables",
+                "the route tables of " + vpc + " were not read",
+                client -> client
+                        .describeRouteTablesPaginator(request -> request.filters(Ec2Calls.filter("vpc-id", vpc))
+                                .maxResults(TABLES_AT_ONCE)
+                                .overrideConfiguration(owner.readLimit()))
+                        .routeTables()
+                        .stream()
+                        .map(VpcApi::table)
+                        .toList());
+    }
 
-    void replaceRoute(TableId table, CidrBlock destination, EniId target) throws KitException;
+    /** Makes one change. */
+    void make(RouteChange change) throws KitException {
+        switch (change) {
+            case RouteChange.ReplaceRoute it ->
+                route(it.table(), it.vip(), it.to()).replace(owner);
+            case RouteChange.CreateRoute it ->
+                route(it.table(), it.vip(), it.to()).create(owner);
+            case RouteChange.SwitchOffSourceDestCheck it -> node.switchOffSourceDestCheck(it.eni());
+        }
+    }
 
-    void createRoute(TableId table, CidrBlock destination, EniId target) throws KitException;
+    private static VpcRoute route(TableId table, CidrBlock vip, EniId target) {
+        return new VpcRoute(table.value(), vip.toString(), target.value());
+    }
 
-    void switchOffSourceDestCheck(EniId eni) throws KitException;
+    private static ObservedRoutes.Interface networkInterface(EniId eni, NetworkInterface it) {
+        return new ObservedRoutes.Interface(
+                eni,
+                it.vpcId(),
+                String.valueOf(it.ownerId()),
+                Boolean.FALSE.equals(it.sourceDestCheck())
+                        ? ObservedRoutes.SourceDestCheck.OFF
+                        : ObservedRoutes.SourceDestCheck.ON,
+                it.attachment() == null ? ObservedRoutes.Attachment.DETACHED : ObservedRoutes.Attachment.ATTACHED);
+    }
+
+    private static ObservedRoutes.Table table(RouteTable table) {
+        boolean gateway = table.associations().stream().anyMatch(association -> association.gatewayId() != null);
+        String users = table.associations().stream().map(VpcApi::user).collect(Collectors.joining(", "));
+        return new ObservedRoutes.Table(
+                new TableId(table.routeTableId()),
+                String.valueOf(table.ownerId()),
+                gateway ? ObservedRoutes.Use.GATEWAY : ObservedRoutes.Use.SUBNETS,
+                users.isEmpty() ? "no subnet" : users,
+                table.tags().stream().collect(Collectors.toMap(Tag::key, Tag::value)),
+                table.routes().stream().flatMap(VpcApi::route).toList());
+    }
+
+    private static String user(RouteTableAssociation association) {
+        return Boolean.TRUE.equals(association.main())
+                ? "main"
+                : Names.firstOf(association.subnetId(), association.gatewayId());
+    }
+
+    /** Empty for a route with a prefix list. */
+    private static Stream<ObservedRoutes.Route> route(Route route) {
+        return Stream.of(route.destinationCidrBlock(), route.destinationIpv6CidrBlock())
+                .filter(Objects::nonNull)
+                .map(destination -> new ObservedRoutes.Route(
+                        CidrBlock.parse(destination),
+                        target(route),
+                        VpcRoute.isActive(route) ? ObservedRoutes.State.ACTIVE : ObservedRoutes.State.BLACKHOLE,
+                        VpcRoute.isStatic(route) ? ObservedRoutes.Origin.STATIC : ObservedRoutes.Origin.PROPAGATED));
+    }
+
+    private static ObservedRoutes.Target target(Route route) {
+        if (route.networkInterfaceId() != null) {
+            return new ObservedRoutes.Target.Eni(new EniId(route.networkInterfaceId()));
+        }
+        return new ObservedRoutes.Target.Foreign(VpcRoute.targetOf(route));
+    }
 }

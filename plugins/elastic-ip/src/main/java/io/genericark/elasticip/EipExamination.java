@@ -7,8 +7,6 @@ import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.PreflightFindings;
 import io.genericark.aws.network.IpAddress;
 import io.genericark.elasticip.EipChange.Associate;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +62,7 @@ record EipExamination(AddressApi api, AddressApi trial) {
     /** The primary address is always configured; whether a further one is depends on the operating system. */
     private static Optional<Finding> unconfigured(IpAddress target, ObservedAddresses.Interface own) {
         boolean primary = own.privateIps().getFirst().address().equals(target);
-        return primary || isHere(target)
+        return primary || target.mayBeHere()
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         Severity.WARNING,
@@ -72,13 +70,5 @@ record EipExamination(AddressApi api, AddressApi trial) {
                         "this node's operating system does not have it, so no client is answered",
                         "add it on this node: `ip address add " + target
                                 + "/32 dev INTERFACE`, and in its network configuration"));
-    }
-
-    private static boolean isHere(IpAddress address) {
-        try {
-            return NetworkInterface.getByInetAddress(address.value()) != null;
-        } catch (SocketException e) {
-            return true;
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.genericark.api.Parameters;
 import io.genericark.aws.Reconciliation;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.aws.network.EniId;
+import io.genericark.aws.network.IpAddress;
 import java.util.List;
 import java.util.Map;
 
@@ -33,27 +34,15 @@ final class EipWarmUp {
     private EipWarmUp() {}
 
     static void run(WarmUpClients aws) throws KitException {
-        AddressApi api = new SdkAddressApi(aws.ec2(REGION));
+        AddressApi api = new AddressApi(aws.ec2(REGION));
         EipSettings wanted = EipSettings.of(Parameters.of(EipSettings.SPECS, Map.of("eip", "198.51.100.1")));
         ObservedAddresses.Interface own = aws.answered(INTERFACES, () -> api.networkInterface(OWN));
         List<ObservedAddresses.Address> addresses = aws.answered(ADDRESSES, () -> api.addresses(wanted.eip()));
         Reconciliation<EipChange> plan = EipPlan.of(wanted, new ObservedAddresses(REGION, own, addresses));
         plan.changes().forEach(EipChange::step);
         ObservedAddresses.Address address = addresses.getFirst();
-        aws.answered(WarmUpClients.EC2_DONE, () -> associate(api, address, own));
-        aws.refused(WarmUpClients.EC2_REFUSED, () -> associate(api, address, own));
-        aws.answered(WarmUpClients.EC2_DONE, () -> disassociate(api, address));
-    }
-
-    private static ObservedAddresses.Address associate(
-            AddressApi api, ObservedAddresses.Address address, ObservedAddresses.Interface own) throws KitException {
-        api.associate(address, own.id(), own.privateIps().getFirst().address());
-        return address;
-    }
-
-    private static ObservedAddresses.Address disassociate(AddressApi api, ObservedAddresses.Address address)
-            throws KitException {
-        api.disassociate(address, address.association().orElseThrow());
-        return address;
+        IpAddress privateIp = own.privateIps().getFirst().address();
+        aws.write(() -> api.associate(address, own.id(), privateIp));
+        aws.write(() -> api.disassociate(address, address.association().orElseThrow()));
     }
 }

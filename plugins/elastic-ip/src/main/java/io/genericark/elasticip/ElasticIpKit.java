@@ -7,8 +7,8 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
+import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.WarmUpClients;
@@ -26,7 +26,7 @@ import org.pf4j.Extension;
  * an address has only one association at a time, and the next node replaces it.
  */
 @Extension
-public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipChange> implements Preflight {
+public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> implements Preflight {
 
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
             Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60));
@@ -37,7 +37,6 @@ public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipCha
             EipSettings.SPECS,
             TIMEOUTS);
 
-    private final AwsNode node;
     private final KnownAddresses known = new KnownAddresses();
 
     /** The kit as the runtime creates it. */
@@ -46,13 +45,7 @@ public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipCha
     }
 
     ElasticIpKit(AwsNode node, Pause pause) {
-        super(pause);
-        this.node = node;
-    }
-
-    @Override
-    public KitDescriptor descriptor() {
-        return DESCRIPTOR;
+        super(DESCRIPTOR, node, pause);
     }
 
     @Override
@@ -79,15 +72,10 @@ public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipCha
         return examine(ctx, observed -> {
             EipSettings settings = EipSettings.of(ctx.parameters());
             AddressApi api = api(ctx, settings, observed.region());
-            AddressApi trial = new SdkAddressApi(
+            AddressApi trial = new AddressApi(
                     node.ec2Trial(settings.node(), observed.region(), Optional.empty(), CallBounds.of(ctx)));
             return new EipExamination(api, trial).findings(settings, observed, ctx.timeLeft());
         });
-    }
-
-    @Override
-    protected List<Finding> surroundings() {
-        return node.clockFindings();
     }
 
     @Override
@@ -122,6 +110,6 @@ public final class ElasticIpKit extends ReconcilingKit<ObservedAddresses, EipCha
     }
 
     private AddressApi api(KitContext ctx, EipSettings settings, String region) throws KitException {
-        return new SdkAddressApi(node.ec2(settings.node(), region, CallBounds.of(ctx)));
+        return new AddressApi(node.ec2(settings.node(), region, CallBounds.of(ctx)));
     }
 }

@@ -10,7 +10,7 @@
  *   <li>{@code EipPlan}: plans the changes; pure.
  *   <li>{@code EipExamination}: what a preflight checks besides.
  *   <li>{@code KnownAddresses}: the addresses for which tags stood.
- *   <li>{@code AddressApi}: the five API calls; {@code SdkAddressApi}: their implementation, the only class here that
+ *   <li>{@code AddressApi}: the five API calls; {@code AddressApi}: their implementation, the only class here that
  *       uses the AWS SDK.
  * </ul>
  */

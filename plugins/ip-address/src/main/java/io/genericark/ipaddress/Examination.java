@@ -25,12 +25,12 @@ final class Examination {
     private static final String NOBODYS = "0.0.0.0/32";
 
     private final Commands commands;
-    private final NetworkApi api;
+    private final IpRoute2 api;
     private final IpSettings wanted;
     private final Duration timeLeft;
     private final List<Finding> findings = new ArrayList<>();
 
-    Examination(Commands commands, NetworkApi api, IpSettings wanted, Duration timeLeft) {
+    Examination(Commands commands, IpRoute2 api, IpSettings wanted, Duration timeLeft) {
         this.commands = commands;
         this.api = api;
         this.wanted = wanted;

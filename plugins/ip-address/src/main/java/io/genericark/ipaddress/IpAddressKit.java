@@ -69,7 +69,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     /** Reads the state once, so that everything is loaded for later actions. Errors are left to these. */
     @Override
     public void warmUp() throws KitException {
-        NetworkApi api = new IpRoute2(commands, announcers, () -> WARM_UP, WARM_UP);
+        IpRoute2 api = new IpRoute2(commands, announcers, () -> WARM_UP, WARM_UP);
         IpSettings any = new IpSettings(
                 Mode.REAL,
                 Optional.empty(),
@@ -122,8 +122,8 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
             return;
         }
         Ip ip = wanted.virtualIp();
-        NetworkApi api = api(ctx);
-        api.endAnnouncement(ip);
+        IpRoute2 api = api(ctx);
+        announcers.end(ip);
         if (commands.find("ip").isEmpty() && !isHere(ip)) {
             return;
         }
@@ -203,7 +203,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
         return IpPlan.of(wanted, api(ctx).observe());
     }
 
-    private NetworkApi api(KitContext ctx) {
+    private IpRoute2 api(KitContext ctx) {
         return IpRoute2.of(ctx, commands, announcers);
     }
 

@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /**
- * Accesses the network through the programs {@code ip} of iproute2, {@code arping} of iputils and {@code sysctl}.
+ * Accesses the network through the programs {@code ip} of iproute2, {@code arping} of iputils and {@code sysctl}, for one action.
+ * Methods block, limited by its time. A write is made at most once, and fails INDETERMINATE if its outcome is unknown. Thread-safe.
  *
  * @param timeLeft the time left for the action
  * @param longestWrite the timeout of one write
  */
-record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> timeLeft, Duration longestWrite)
-        implements NetworkApi {
+record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> timeLeft, Duration longestWrite) {
 
     private static final Pattern REPLY = Pattern.compile("reply from \\S+ \\[([0-9A-Fa-f:]+)]");
 
@@ -30,8 +30,7 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         return new IpRoute2(commands, announcers, ctx::timeLeft, ctx.longestCall());
     }
 
-    @Override
-    public ObservedLinks observe() throws KitException {
+    ObservedLinks observe() throws KitException {
         String what = "the interfaces of this node were not read";
         Ended ended = commands.run(observe(what), "ip", "-j", "addr", "show");
         if (ended.exit() != 0) {
@@ -50,8 +49,8 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         }
     }
 
-    @Override
-    public void add(IpChange.Add change) throws KitException {
+    /** Fails TRANSIENT if the address exists already. */
+    void add(IpChange.Add change) throws KitException {
         String place = change.ip() + "/" + change.prefix();
         String what = place + " was not added to " + change.link();
         List<String> argv = new ArrayList<>(List.of("addr", "add", place, "dev", change.link()));
@@ -69,8 +68,8 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         }
     }
 
-    @Override
-    public void takeOff(IpChange.TakeOff change) throws KitException {
+    /** Succeeds if the address no longer exists. */
+    void takeOff(IpChange.TakeOff change) throws KitException {
         String place = change.ip() + "/" + change.prefix();
         String what = place + " was not removed from " + change.link();
         Ended ended = commands.run(write(what), "ip", "addr", "del", place, "dev", change.link());
@@ -81,8 +80,8 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         }
     }
 
-    @Override
-    public Optional<String> holder(String link, Ip ip) throws KitException {
+    /** The hardware address of another host with this IPv4 address. Sends one probe on the interface's network and waits a second. */
+    Optional<String> holder(String link, Ip ip) throws KitException {
         String what = "cannot check on the network of " + link + " whether another host has " + ip;
         Ended ended = commands.run(observe(what), "arping", "-D", "-c", "1", "-w", "1", "-I", link, ip.toString());
         if (ended.exit() == 0) {
@@ -95,13 +94,13 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         return Optional.of(String.valueOf(reply.group(1)));
     }
 
-    @Override
-    public void announceNewAddresses(String link) throws KitException {
+    /** Makes the kernel notify neighbours of each IPv6 address that is added to this interface from now on. */
+    void announceNewAddresses(String link) throws KitException {
         set("neighbours are not notified of new IPv6 addresses on " + link, link, "ipv6", "ndisc_notify");
     }
 
-    @Override
-    public void keepOthersOfSubnet(String link) throws KitException {
+    /** Makes the kernel keep the other IPv4 addresses of a subnet on this interface when the first one is removed. */
+    void keepOthersOfSubnet(String link) throws KitException {
         set(
                 "when this address is removed, the kernel may also remove others of its subnet from " + link,
                 link,
@@ -117,8 +116,8 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         }
     }
 
-    @Override
-    public void announce(String link, Ip ip, int times) throws KitException {
+    /** Announces an IPv4 address to neighbours: immediately, and then once a second in the background. */
+    void announce(String link, Ip ip, int times) throws KitException {
         announcers.keep(
                 ip,
                 commands.startAlone(
@@ -133,14 +132,8 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
                         ip.toString()));
     }
 
-    @Override
-    public void endAnnouncement(Ip ip) {
-        announcers.end(ip);
-    }
-
-    /** Uses flush, which succeeds if the address does not exist; del does not. */
-    @Override
-    public LetGoStep releaseStep(Ip ip) throws KitException {
+    /** Removes the address from any interface. Uses flush, which succeeds if the address does not exist; del does not. */
+    LetGoStep releaseStep(Ip ip) throws KitException {
         return new LetGoStep(commands.argv(
                 "address " + ip + " is not added",
                 "ip",

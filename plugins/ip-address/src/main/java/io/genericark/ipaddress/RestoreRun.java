@@ -27,11 +27,11 @@ final class RestoreRun {
     private final KitContext ctx;
     private final IpSettings wanted;
     private final Ip ip;
-    private final NetworkApi api;
+    private final IpRoute2 api;
     private ObservedLinks observed = new ObservedLinks(List.of());
     private boolean added;
 
-    RestoreRun(KitContext ctx, IpSettings wanted, NetworkApi api) {
+    RestoreRun(KitContext ctx, IpSettings wanted, IpRoute2 api) {
         this.ctx = ctx;
         this.wanted = wanted;
         this.ip = wanted.virtualIp();

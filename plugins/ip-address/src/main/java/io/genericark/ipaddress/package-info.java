@@ -8,7 +8,7 @@
  *       {@code Examination}: its preflight.
  *   <li>{@code IpSettings}: the parameters. {@code ObservedLinks}: the observed state. {@code IpChange}: the possible writes.
  *   <li>{@code IpPlan}: plans the changes and returns a {@code Decision}; {@code Placement}: finds the interface. Pure.
- *   <li>{@code NetworkApi}: access to the network; {@code IpRoute2}: its implementation, with {@code Commands},
+ *   <li>{@code IpRoute2}: access to the network; {@code IpRoute2}: its implementation, with {@code Commands},
  *       {@code LinksJson} and {@code Announcers}.
  * </ul>
  *

@@ -15,6 +15,7 @@ import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.WarmUpClients;
+import io.genericark.aws.network.IpAddress;
 import io.genericark.nlbhealth.NlbHealthSettings.Group;
 import io.genericark.nlbhealth.NlbHealthSettings.Protocol;
 import io.genericark.nlbhealth.NlbHealthSettings.Reply;
@@ -167,7 +168,7 @@ public final class NlbHealthKit implements RecoveryKit, Preflight, ReplicaWatche
                 Optional.ofNullable(ports.get(tag)).map(Open::reply).or(() -> standbys.reply(tag));
         return open.isPresent()
                 && open.get().port() == wanted.port()
-                && wanted.address().map(it -> PortBinding.isHere(it.value())).orElse(true);
+                && wanted.address().map(IpAddress::mayBeHere).orElse(true);
     }
 
     private Health own(KitContext ctx, Reply wanted) {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
 /**
  * Does what a first restore and a first check do: opens a port on the loopback address for one probe, and makes every AWS call on
@@ -51,13 +50,7 @@ final class NlbHealthWarmUp {
         for (String protocol : List.of("tcp", "http")) {
             answer(protocol);
         }
-        TargetApi api = new SdkTargetApi(
-                aws.clients()
-                        .reader(
-                                ElasticLoadBalancingV2Client.class,
-                                ElasticLoadBalancingV2Client::builder,
-                                new AwsClients.Place(REGION, Optional.empty())),
-                aws.bounds());
+        TargetApi api = TargetApi.of(aws.clients(), new AwsClients.Place(REGION, Optional.empty()), aws.bounds());
         aws.answered(HEALTH, () -> api.health(GROUP));
         aws.answered(GROUPS, () -> api.check(GROUP));
         aws.refused(REFUSED, () -> api.health(GROUP));

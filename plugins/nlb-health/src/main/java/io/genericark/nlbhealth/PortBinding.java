@@ -7,10 +7,7 @@ import io.genericark.aws.calls.Pause;
 import io.genericark.nlbhealth.NlbHealthSettings.Reply;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.Socket;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -63,16 +60,8 @@ final class PortBinding {
         }
     }
 
-    static boolean isHere(InetAddress address) {
-        try {
-            return NetworkInterface.getByInetAddress(address) != null;
-        } catch (SocketException e) {
-            return true; // not known; the operating system says it when the port is opened
-        }
-    }
-
     private static KitException problem(Reply reply, IOException e) {
-        if (reply.address().isPresent() && !isHere(reply.address().get().value())) {
+        if (reply.address().isPresent() && !reply.address().get().mayBeHere()) {
             return told(
                     reply,
                     Kind.BROKEN,

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import software.amazon.awssdk.services.elasticloadbalancingv2.ElasticLoadBalancingV2Client;
 
 /**
  * Checks from time to time how the load balancer sees this node. The result is a warning at most: a load balancer that waits for its
@@ -65,12 +64,7 @@ final class TargetWatch {
     }
 
     TargetApi api(KitContext ctx, Group group) throws KitException {
-        return new SdkTargetApi(
-                clients.reader(
-                        ElasticLoadBalancingV2Client.class,
-                        ElasticLoadBalancingV2Client::builder,
-                        new AwsClients.Place(group.region(), group.endpoint())),
-                CallBounds.of(ctx));
+        return TargetApi.of(clients, new AwsClients.Place(group.region(), group.endpoint()), CallBounds.of(ctx));
     }
 
     /** The id under which this node is registered. */

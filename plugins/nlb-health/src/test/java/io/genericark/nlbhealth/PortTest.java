@@ -14,6 +14,7 @@ import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.Pause;
+import io.genericark.aws.network.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -249,7 +250,7 @@ class PortTest {
         kit.recover(resource());
         Client.connect(other, port).close();
         InetAddress six = InetAddress.ofLiteral("::1");
-        require(PortBinding.isHere(six), "this machine has no IPv6");
+        require(new IpAddress(six).mayBeHere(), "this machine has no IPv6");
         Client.connect(six, port).close();
     }
 

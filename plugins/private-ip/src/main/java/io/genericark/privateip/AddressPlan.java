@@ -1,5 +1,8 @@
 package io.genericark.privateip;
 
+import static io.genericark.aws.Reconciliation.inService;
+import static io.genericark.aws.Reconciliation.pending;
+
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.Reconciliation;
@@ -45,21 +48,11 @@ final class AddressPlan {
                         arrival));
             case Location.Here _ ->
                 switch (observed.metadata()) {
-                    case Metadata.Addresses it ->
-                        it.listed().contains(ip) ? inService(List.of()) : pending(List.of(arrival));
-                    case Metadata.Unreadable it ->
-                        inService(List.of("the move of " + ip + " is not confirmed: " + it.why()));
-                    case Metadata.Skipped _ -> inService(List.of());
+                    case Metadata.Addresses it -> it.listed().contains(ip) ? inService() : pending(List.of(arrival));
+                    case Metadata.Unreadable it -> inService("the move of " + ip + " is not confirmed: " + it.why());
+                    case Metadata.Skipped _ -> inService();
                 };
         };
-    }
-
-    private static Reconciliation<AddressChange> pending(List<AddressChange> changes) {
-        return new Reconciliation<>(ServiceState.OUT_OF_SERVICE, changes, List.of(), List.of());
-    }
-
-    private static Reconciliation<AddressChange> inService(List<String> remarks) {
-        return new Reconciliation<>(ServiceState.IN_SERVICE, List.of(), List.of(), remarks);
     }
 
     private static Optional<KitException> foreign(IpAddress ip, ObservedInterface observed) {

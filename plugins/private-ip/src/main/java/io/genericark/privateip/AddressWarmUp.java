@@ -31,11 +31,6 @@ final class AddressWarmUp {
         AddressPlan.of(IP, new ObservedInterface(REGION, own, location, new ObservedInterface.Metadata.Skipped()))
                 .changes()
                 .forEach(AddressChange::step);
-        WarmUpClients.Call<IpAddress> assign = () -> {
-            api.assign(IP, own.id());
-            return IP;
-        };
-        aws.answered(WarmUpClients.EC2_DONE, assign);
-        aws.refused(WarmUpClients.EC2_REFUSED, assign);
+        aws.write(() -> api.assign(IP, own.id()));
     }
 }

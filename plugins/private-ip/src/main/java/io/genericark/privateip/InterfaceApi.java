@@ -2,7 +2,6 @@ package io.genericark.privateip;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
-import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
@@ -38,22 +37,25 @@ record InterfaceApi(Ec2Calls ec2) {
     }
 
     private CidrBlock block(String subnet) throws KitException {
-        return AwsCall.read("ec2:DescribeSubnets", ec2.region(), subnet + " was not read")
-                .run(() -> CidrBlock.parse(ec2.reader()
-                        .describeSubnets(request -> request.subnetIds(subnet)
-                                .overrideConfiguration(ec2.bounds().read()))
+        return ec2.read(
+                "ec2:DescribeSubnets",
+                subnet + " was not read",
+                client -> CidrBlock.parse(client.describeSubnets(
+                                request -> request.subnetIds(subnet).overrideConfiguration(ec2.readLimit()))
                         .subnets()
                         .getFirst()
                         .cidrBlock()));
     }
 
     private Optional<Interface> holder(IpAddress ip, String vpc) throws KitException {
-        return AwsCall.read("ec2:DescribeNetworkInterfaces", ec2.region(), "the interface of " + ip + " was not read")
-                .run(() -> ec2.reader()
-                        .describeNetworkInterfaces(request -> request.filters(
+        return ec2
+                .read(
+                        "ec2:DescribeNetworkInterfaces",
+                        "the interface of " + ip + " was not read",
+                        client -> client.describeNetworkInterfaces(request -> request.filters(
                                         Ec2Calls.filter("vpc-id", vpc),
                                         Ec2Calls.filter("addresses.private-ip-address", ip.toString()))
-                                .overrideConfiguration(ec2.bounds().read())))
+                                .overrideConfiguration(ec2.readLimit())))
                 .networkInterfaces()
                 .stream()
                 .findFirst()
@@ -62,12 +64,13 @@ record InterfaceApi(Ec2Calls ec2) {
 
     /** Assigns the address, taking it from any other interface; sent once. */
     void assign(IpAddress ip, EniId to) throws KitException {
-        AwsCall.write(ASSIGN, ec2.region(), ip + " was not assigned to " + to)
-                .run(() -> ec2.writer()
-                        .assignPrivateIpAddresses(request -> request.networkInterfaceId(to.value())
-                                .privateIpAddresses(ip.toString())
-                                .allowReassignment(true)
-                                .overrideConfiguration(ec2.bounds().write())));
+        ec2.write(
+                ASSIGN,
+                ip + " was not assigned to " + to,
+                client -> client.assignPrivateIpAddresses(request -> request.networkInterfaceId(to.value())
+                        .privateIpAddresses(ip.toString())
+                        .allowReassignment(true)
+                        .overrideConfiguration(ec2.writeLimit())));
     }
 
     private static Interface seen(NetworkInterface it) {

@@ -7,8 +7,8 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
 import io.genericark.api.Parameters;
 import io.genericark.api.Preflight;
+import io.genericark.aws.Ec2Kit;
 import io.genericark.aws.Reconciliation;
-import io.genericark.aws.ReconcilingKit;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
@@ -24,7 +24,7 @@ import org.pf4j.Extension;
 
 /** The kit {@code private-ip}. In service means that the address is a secondary private address of this node's network interface. */
 @Extension
-public final class PrivateIpKit extends ReconcilingKit<ObservedInterface, AddressChange> implements Preflight {
+public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange> implements Preflight {
 
     private static final KitDescriptor DESCRIPTOR = new KitDescriptor(
             "private-ip",
@@ -34,21 +34,13 @@ public final class PrivateIpKit extends ReconcilingKit<ObservedInterface, Addres
             new ActionTimeouts(
                     Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(60)));
 
-    private final AwsNode node;
-
     /** The kit as the runtime creates it. */
     public PrivateIpKit() {
         this(new AwsNode(), Thread::sleep);
     }
 
     PrivateIpKit(AwsNode node, Pause pause) {
-        super(pause);
-        this.node = node;
-    }
-
-    @Override
-    public KitDescriptor descriptor() {
-        return DESCRIPTOR;
+        super(DESCRIPTOR, node, pause);
     }
 
     @Override
@@ -79,11 +71,6 @@ public final class PrivateIpKit extends ReconcilingKit<ObservedInterface, Addres
             return List.of(
                     Parallel.call(ctx.timeLeft(), "the policy simulation", () -> iam.of(InterfaceApi.ASSIGN, eni)));
         });
-    }
-
-    @Override
-    protected List<Finding> surroundings() {
-        return node.clockFindings();
     }
 
     @Override

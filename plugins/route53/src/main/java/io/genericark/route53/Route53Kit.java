@@ -195,7 +195,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
 
     private DnsApi api(KitContext ctx, Route53Settings settings) throws KitException {
         AwsClients.Place place = new AwsClients.Place(region.of(settings), settings.endpoint());
-        return new SdkDnsApi(
+        return new DnsApi(
                 place.region(),
                 clients.writer(Route53Client.class, Route53Client::builder, place),
                 CallBounds.of(ctx),
@@ -230,8 +230,7 @@ public final class Route53Kit extends ReconcilingKit<ObservedRecords, RecordWrit
         try {
             pause.sleep(interval);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new KitException(Kind.TRANSIENT, "reading from AWS did not finish", "it was cancelled", "", e);
+            throw Parallel.cancelled("reading from AWS did not finish", e);
         }
     }
 }

@@ -48,7 +48,7 @@ final class Route53WarmUp {
     private Route53WarmUp() {}
 
     static void run(WarmUpClients aws) throws KitException {
-        DnsApi api = new SdkDnsApi(
+        DnsApi api = new DnsApi(
                 REGION,
                 aws.clients().writer(Route53Client.class, Route53Client::builder, new Place(REGION, Optional.empty())),
                 aws.bounds(),

@@ -9,7 +9,7 @@
  *       with {@code Zone} and {@code RecordSet}. {@code RecordWrite}: the possible writes.
  *   <li>{@code RecordPlan}: plans the changes; pure. {@code ZoneChoice}: finds the zone; pure.
  *       {@code ControlRegion}: finds the region of the API.
- *   <li>{@code DnsApi}: the four API calls; {@code SdkDnsApi}: their implementation, the only class here that uses the AWS SDK.
+ *   <li>{@code DnsApi}: the four API calls; {@code DnsApi}: their implementation, the only class here that uses the AWS SDK.
  * </ul>
  */
 @NullMarked

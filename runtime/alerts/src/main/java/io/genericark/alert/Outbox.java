@@ -23,10 +23,8 @@ import tools.jackson.core.JacksonException;
  *
  * Every change is one rename, so that neither side sees half a file. Blocks on the disk.
  */
-public final class Outbox {
+public record Outbox(Path directory) {
     private static final int KEPT = 50;
-
-    private final Path directory;
 
     /** Where an entry is. */
     public enum Box {
@@ -38,14 +36,6 @@ public final class Outbox {
         String directory() {
             return name().toLowerCase(Locale.ROOT);
         }
-    }
-
-    public Outbox(Path directory) {
-        this.directory = directory;
-    }
-
-    public Path directory() {
-        return directory;
     }
 
     /** The copy of the valid settings. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,14 +57,8 @@ public final class ConfigFile {
         if (Platform.isWindows()) {
             WindowsSettings.check(config, values);
         }
-        refuseErrors(file, findings);
+        findings.refuseErrors(file);
         return new Loaded(config, findings.all());
-    }
-
-    private static void refuseErrors(Path file, Findings findings) throws ConfigRefusedException {
-        if (findings.errors() > 0) {
-            throw new ConfigRefusedException(file.toString(), findings.all());
-        }
     }
 
     private static Config parse(Path file, Findings findings) throws ConfigRefusedException {
@@ -144,12 +139,11 @@ public final class ConfigFile {
             try {
                 CertificateFile.read(file);
             } catch (IOException e) {
-                values.findings()
-                        .error(
-                                values.where(path),
-                                String.valueOf(e.getMessage()),
-                                "no signed jar could be checked",
-                                "name the signer's certificate, as keytool -exportcert -rfc writes it");
+                values.error(
+                        path,
+                        String.valueOf(e.getMessage()),
+                        "no signed jar could be checked",
+                        "name the signer's certificate, as keytool -exportcert -rfc writes it");
             }
         }
         return files;
@@ -158,12 +152,11 @@ public final class ConfigFile {
     private static Duration interval(Values values, String path) {
         long millis = values.millis(path, 0);
         if (millis != 0 && (millis < SHORTEST_INTERVAL_MILLIS || millis > LONGEST_INTERVAL_MILLIS)) {
-            values.findings()
-                    .error(
-                            values.where(path),
-                            path + " is " + millis + " ms",
-                            "shorter intervals load AWS and the kits; longer ones report problems too late",
-                            "choose 1 s to 7 days, or 0 to disable it");
+            values.error(
+                    path,
+                    path + " is " + millis + " ms",
+                    "shorter intervals load AWS and the kits; longer ones report problems too late",
+                    "choose 1 s to 7 days, or 0 to disable it");
         }
         return Duration.ofMillis(millis);
     }
@@ -185,12 +178,7 @@ public final class ConfigFile {
         long millis = values.millis(path, 0);
         if (values.findings().errors() == before
                 && (millis < SHORTEST_INTERVAL_MILLIS || millis > LONGEST_PERIOD_MILLIS)) {
-            values.findings()
-                    .error(
-                            values.where(path),
-                            path + " is " + millis + " ms",
-                            "that is out of range",
-                            "choose 1 s to 30 days");
+            values.error(path, path + " is " + millis + " ms", "that is out of range", "choose 1 s to 30 days");
         }
         return Duration.ofMillis(millis);
     }
@@ -203,12 +191,11 @@ public final class ConfigFile {
         try {
             return Optional.of(LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm")));
         } catch (DateTimeParseException e) {
-            values.findings()
-                    .error(
-                            values.where(path),
-                            path + " is '" + text + "'",
-                            "that is not a time of day",
-                            "write hours and minutes in quotes, such as \"03:00\", or off");
+            values.error(
+                    path,
+                    path + " is '" + text + "'",
+                    "that is not a time of day",
+                    "write hours and minutes in quotes, such as \"03:00\", or off");
             return Optional.empty();
         }
     }
@@ -236,12 +223,11 @@ public final class ConfigFile {
         long before = values.findings().errors();
         List<String> command = values.texts(path);
         if (command.isEmpty() && values.findings().errors() == before) {
-            values.findings()
-                    .error(
-                            values.where(path),
-                            path + " is empty",
-                            "it names a program and its arguments",
-                            "write [systemctl, reboot], or remove this line");
+            values.error(
+                    path,
+                    path + " is empty",
+                    "it names a program and its arguments",
+                    "write [systemctl, reboot], or remove this line");
         }
         return command;
     }
@@ -273,5 +259,28 @@ public final class ConfigFile {
         return chosen.isEmpty() || chosen.get().equals(program)
                 ? new Plugins(node.stateDir().resolve("plugins"), Optional.of(program))
                 : new Plugins(chosen.get(), Optional.empty());
+    }
+
+    /** Reads {@code ark.tcp-remote}, the hosts by which a node tests whether it is cut off. */
+    private static final class TcpRemoteReader {
+        private static final String AT = "ark.tcp-remote";
+
+        private TcpRemoteReader() {}
+
+        static List<HostPort> read(Values values) {
+            List<HostPort> hosts = new ArrayList<>();
+            for (String text : values.texts(AT)) {
+                try {
+                    hosts.add(HostPort.parse(text));
+                } catch (IllegalArgumentException e) {
+                    values.error(
+                            AT,
+                            AT + ": " + e.getMessage(),
+                            "the node connects to this address",
+                            "write for example [\"10.0.0.1:443\", \"10.0.1.1:443\"]");
+                }
+            }
+            return hosts;
+        }
     }
 }

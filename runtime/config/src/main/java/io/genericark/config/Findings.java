@@ -2,6 +2,7 @@ package io.genericark.config;
 
 import com.typesafe.config.ConfigOrigin;
 import io.genericark.core.Diagnostic;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -26,6 +27,12 @@ final class Findings {
 
     List<ConfigProblem> all() {
         return List.copyOf(problems);
+    }
+
+    void refuseErrors(Path file) throws ConfigRefusedException {
+        if (errors() > 0) {
+            throw new ConfigRefusedException(file.toString(), all());
+        }
     }
 
     /** File and line where there is one. */

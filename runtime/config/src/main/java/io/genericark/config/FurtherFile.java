@@ -54,8 +54,6 @@ public final class FurtherFile {
 
     /** Ends the check. */
     public void refuseErrors() throws ConfigRefusedException {
-        if (findings.errors() > 0) {
-            throw new ConfigRefusedException(file.toString(), findings.all());
-        }
+        findings.refuseErrors(file);
     }
 }

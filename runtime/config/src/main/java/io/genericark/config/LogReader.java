@@ -17,21 +17,19 @@ final class LogReader {
         var errors = values.findings().errors();
         var maxBytes = values.bytes(MAX_SIZE);
         if (maxBytes < SMALLEST && values.findings().errors() == errors) {
-            values.findings()
-                    .error(
-                            values.where(MAX_SIZE),
-                            MAX_SIZE + " is " + maxBytes + " bytes",
-                            "a new file would begin after a few lines",
-                            "set it to 64 KiB or more, for example 50 MiB");
+            values.error(
+                    MAX_SIZE,
+                    MAX_SIZE + " is " + maxBytes + " bytes",
+                    "a new file would begin after a few lines",
+                    "set it to 64 KiB or more, for example 50 MiB");
         }
         var keep = values.number(KEEP);
         if (keep != Math.rint(keep) || keep < 0 || keep > MOST_KEPT) {
-            values.findings()
-                    .error(
-                            values.where(KEEP),
-                            KEEP + " is " + keep,
-                            "it is the number of old files",
-                            "set it to a whole number from 0 to " + MOST_KEPT);
+            values.error(
+                    KEEP,
+                    KEEP + " is " + keep,
+                    "it is the number of old files",
+                    "set it to a whole number from 0 to " + MOST_KEPT);
         }
         return new Log(
                 values.choice("ark.log.level", LogLevel.values()),

@@ -15,15 +15,7 @@ import java.util.stream.Stream;
  * Finds nodes whose names this machine resolves to itself: Debian's installer, for example, adds the line {@code 127.0.1.1 NAME} to
  * {@code /etc/hosts}. Reads that file and asks no name service.
  */
-final class LoopbackNames {
-    private final Path file;
-    private final List<String> lines;
-
-    private LoopbackNames(Path file, List<String> lines) {
-        this.file = file;
-        this.lines = lines;
-    }
-
+record LoopbackNames(Path file, List<String> lines) {
     /** Names from a hosts file, which need not exist. */
     static LoopbackNames of(Path file) {
         try {

@@ -19,12 +19,11 @@ final class MetricsReader {
         try {
             return values.optionalText(LISTEN).map(HostPort::parse);
         } catch (IllegalArgumentException e) {
-            values.findings()
-                    .error(
-                            values.where(LISTEN),
-                            LISTEN + ": " + e.getMessage(),
-                            "Prometheus connects to this address",
-                            "write for example \"10.0.0.1:9405\"");
+            values.error(
+                    LISTEN,
+                    LISTEN + ": " + e.getMessage(),
+                    "Prometheus connects to this address",
+                    "write for example \"10.0.0.1:9405\"");
             return Optional.empty();
         }
     }
@@ -32,12 +31,11 @@ final class MetricsReader {
     private static Optional<Path> file(Values values) {
         var file = values.optionalFile(FILE);
         if (file.isPresent() && !file.get().toString().endsWith(".prom")) {
-            values.findings()
-                    .warning(
-                            values.where(FILE),
-                            FILE + " is " + file.get(),
-                            "node_exporter reads only files whose names end in '.prom'",
-                            "rename it, for example to ark.prom");
+            values.warning(
+                    FILE,
+                    FILE + " is " + file.get(),
+                    "node_exporter reads only files whose names end in '.prom'",
+                    "rename it, for example to ark.prom");
         }
         return file;
     }

@@ -9,20 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks the list of nodes as a whole: names, addresses, paths and roles. */
-final class NodesCheck {
-    private final Findings findings;
-    private final String where;
-    private final List<Entry> entries;
-    private final int store;
-
-    /** @param store 1 if two nodes have a store as their third vote, otherwise 0 */
-    NodesCheck(Findings findings, String where, List<Entry> entries, int store) {
-        this.findings = findings;
-        this.where = where;
-        this.entries = entries;
-        this.store = store;
-    }
+/**
+ * Checks the list of nodes as a whole: names, addresses, paths and roles.
+ *
+ * @param store 1 if two nodes have a store as their third vote, otherwise 0
+ */
+record NodesCheck(Findings findings, String where, List<Entry> entries, int store) {
 
     void check(NodeId self, String whereSelf) {
         if (entries.isEmpty()) {

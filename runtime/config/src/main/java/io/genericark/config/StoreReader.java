@@ -32,7 +32,7 @@ final class StoreReader {
             return Optional.of(StoreAddress.parse(text.get(), values.besideFile("")));
         } catch (StoreAddressException e) {
             Diagnostic problem = e.problem();
-            values.findings().error(values.where(AT), AT + ": " + problem.what(), problem.why(), problem.next());
+            values.error(AT, AT + ": " + problem.what(), problem.why(), problem.next());
             return Optional.empty();
         }
     }
@@ -43,25 +43,23 @@ final class StoreReader {
                 .filter(node -> node.member().role() == NodeRole.VOTER)
                 .count();
         if (!nodes.isEmpty() && (nodes.size() != NODES || voters != NODES)) {
-            values.findings()
-                    .error(
-                            values.where(AT),
-                            AT + " is set, but ark.nodes lists " + voters + " voters and " + (nodes.size() - voters)
-                                    + " witnesses",
-                            "a store is the third vote of exactly two voters",
-                            "remove " + AT + ", or list two nodes with the role voter");
+            values.error(
+                    AT,
+                    AT + " is set, but ark.nodes lists " + voters + " voters and " + (nodes.size() - voters)
+                            + " witnesses",
+                    "a store is the third vote of exactly two voters",
+                    "remove " + AT + ", or list two nodes with the role voter");
         }
     }
 
     private static void checkTiming(Values values, TimingConfig timing) {
         if (timing.protocol().leaseMillis() < Timing.STORE.leaseMillis()) {
-            values.findings()
-                    .warning(
-                            values.where("ark.timing"),
-                            "a lease of " + timing.protocol().leaseMillis() + " ms is short for a cluster with a store",
-                            "when the other node fails, the owner of a service must get the vote of the store within its"
-                                    + " lease; a slow answer would interrupt the service",
-                            "set ark.timing.profile = store");
+            values.warning(
+                    "ark.timing",
+                    "a lease of " + timing.protocol().leaseMillis() + " ms is short for a cluster with a store",
+                    "when the other node fails, the owner of a service must get the vote of the store within its"
+                            + " lease; a slow answer would interrupt the service",
+                    "set ark.timing.profile = store");
         }
     }
 }

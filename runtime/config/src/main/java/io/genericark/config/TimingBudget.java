@@ -107,11 +107,6 @@ public final class TimingBudget {
     }
 
     /** The whole budget for the operator, one requirement per line, and the failover time that results. */
-    public static String explain(ArkConfig config) {
-        return explain(config.timing());
-    }
-
-    /** As {@link #explain(ArkConfig)}, for any timing. */
     public static String explain(TimingConfig timing) {
         String lines = of(timing).stream()
                 .map(each -> (each.holds() ? "ok      " : "BROKEN  ") + each.text() + "   (" + each.why() + ")\n")

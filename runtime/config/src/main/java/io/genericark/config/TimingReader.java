@@ -34,11 +34,7 @@ final class TimingReader {
     private static void refuse(Values values, Inequality broken) {
         String setting =
                 broken.settings().stream().filter(values::isSet).findFirst().orElse(AT + "profile");
-        values.findings()
-                .error(
-                        values.where(setting),
-                        "impossible time budget at " + setting + ": " + broken.text(),
-                        broken.why(),
-                        broken.next());
+        values.error(
+                setting, "impossible time budget at " + setting + ": " + broken.text(), broken.why(), broken.next());
     }
 }

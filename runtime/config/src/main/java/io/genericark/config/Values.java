@@ -96,8 +96,8 @@ final class Values {
                 return each;
             }
         }
-        findings.error(
-                where(path),
+        error(
+                path,
                 path + " is '" + text + "'",
                 "valid values are " + Arrays.toString(all).toLowerCase(Locale.ROOT),
                 "choose one of them");
@@ -108,10 +108,9 @@ final class Values {
         try {
             return getter.apply(path);
         } catch (ConfigException.Missing e) {
-            findings.error(
-                    where(path), path + " is not set", "it has no default", "set it; reference.conf describes it");
+            error(path, path + " is not set", "it has no default", "set it; reference.conf describes it");
         } catch (ConfigException e) {
-            findings.error(where(path), path + " cannot be read", String.valueOf(e.getMessage()), "fix its value");
+            error(path, path + " cannot be read", String.valueOf(e.getMessage()), "fix its value");
         }
         return standIn;
     }
@@ -131,5 +130,14 @@ final class Values {
 
     List<? extends ConfigValue> list(String path) {
         return read(path, config::getList, List.<ConfigValue>of());
+    }
+
+    /** Reports an error in the value of this key. */
+    void error(String path, String what, String why, String next) {
+        findings.error(where(path), what, why, next);
+    }
+
+    void warning(String path, String what, String why, String next) {
+        findings.warning(where(path), what, why, next);
     }
 }

@@ -54,6 +54,6 @@ final class WindowsSettings {
     }
 
     private static void refuse(Values values, String key, String what, String why, String next) {
-        values.findings().error(values.where(key), what + " is not supported on Windows", why, next);
+        values.error(key, what + " is not supported on Windows", why, next);
     }
 }

@@ -19,12 +19,6 @@ public record Scratch(Path directory) implements AutoCloseable {
         return new Scratch(Files.createTempDirectory("ark-kit-"));
     }
 
-    /** Loads all kits of two directories. */
-    public static FromHost.Ready kits(Path scripts, Path plugins)
-            throws IOException, TrialHost.Lost, InterruptedException {
-        return kits(scripts, plugins, Set.of());
-    }
-
     /**
      * Loads the kits of two directories in a kit-host. Blocks until all kits are loaded.
      *

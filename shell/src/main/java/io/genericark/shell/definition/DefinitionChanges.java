@@ -18,21 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Changes of kits and resources. None of them but the deletion concerns what is in service. */
-final class DefinitionChanges {
-    private final DryRunChanges changes;
-    private final NodeId here;
-    private final Definition wanted;
-    private final Surplus surplus;
-    private final Wording wording;
-
-    DefinitionChanges(DryRunChanges changes, NodeId here, Definition wanted, Surplus surplus, Wording wording) {
-        this.changes = changes;
-        this.here = here;
-        this.wanted = wanted;
-        this.surplus = surplus;
-        this.wording = wording;
-    }
-
+record DefinitionChanges(DryRunChanges changes, NodeId here, Definition wanted, Surplus surplus, Wording wording) {
     void pushKits() {
         var pushed = Definition.of(changes.state()).pushed();
         wanted.pushed().forEach((name, push) -> {

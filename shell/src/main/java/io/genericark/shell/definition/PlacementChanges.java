@@ -10,19 +10,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** Changes of sites, colocations, and failover and replication policies. Only a colocation can move a service. */
-final class PlacementChanges {
-    private final DryRunChanges changes;
-    private final Definition wanted;
-    private final Surplus surplus;
-    private final Wording wording;
-
-    PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplus, Wording wording) {
-        this.changes = changes;
-        this.wanted = wanted;
-        this.surplus = surplus;
-        this.wording = wording;
-    }
-
+record PlacementChanges(DryRunChanges changes, Definition wanted, Surplus surplus, Wording wording) {
     void sites() {
         var now = changes.state().policies().rules().sites();
         wanted.rules().sites().forEach((node, site) -> {

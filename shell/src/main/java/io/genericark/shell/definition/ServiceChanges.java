@@ -25,18 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Changes of what belongs together, of where it runs, and whether it does. Everything that can stay in service does. */
-final class ServiceChanges {
+record ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus) {
     private static final String REASON = "the definition of the cluster was applied";
-
-    private final DryRunChanges changes;
-    private final Definition wanted;
-    private final Surplus surplus;
-
-    ServiceChanges(DryRunChanges changes, Definition wanted, Surplus surplus) {
-        this.changes = changes;
-        this.wanted = wanted;
-        this.surplus = surplus;
-    }
 
     private ClusterState state() {
         return changes.state();

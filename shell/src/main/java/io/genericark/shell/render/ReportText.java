@@ -8,17 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A {@link MonthReport} as plain text, or as one HTML page that needs no other file. */
-public final class ReportText {
-    private final MonthReport report;
-    private final Page page;
-    private final ZoneId zone;
-
-    public ReportText(MonthReport report, Page page, ZoneId zone) {
-        this.report = report;
-        this.page = page;
-        this.zone = zone;
-    }
-
+public record ReportText(MonthReport report, Page page, ZoneId zone) {
     public String text() {
         return new Document(title(), notes(), sections(), page).text();
     }

@@ -6,20 +6,13 @@ import io.genericark.core.state.NodeRole;
 import io.genericark.shell.setup.NodeEntry.Ports;
 import java.util.function.Function;
 
-/** Asks for what the first machine of a cluster has to know. A wrong answer is explained, and asked for again. */
-public final class Interview {
+/**
+ * Asks for what the first machine of a cluster has to know. A wrong answer is explained, and asked for again.
+ *
+ * @param host the name of this machine
+ */
+public record Interview(Questions questions, MachineAddresses here, String host) {
     private static final String WITNESS = " witness";
-
-    private final Questions questions;
-    private final MachineAddresses here;
-    private final String host;
-
-    /** @param host the name of this machine */
-    public Interview(Questions questions, MachineAddresses here, String host) {
-        this.questions = questions;
-        this.here = here;
-        this.host = host;
-    }
 
     public ClusterSettings cluster() {
         return until("Name of the cluster", "ark", ClusterSettings::named);

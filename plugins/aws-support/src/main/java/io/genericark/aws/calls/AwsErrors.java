@@ -11,9 +11,10 @@ import io.genericark.aws.calls.AwsCall.Effect;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -29,7 +30,12 @@ import software.amazon.awssdk.core.exception.SdkException;
  */
 public final class AwsErrors {
 
-    private record Entry(Kind kind, String why, String next) {}
+    private record Entry(Kind kind, String why, String next) {
+        /** The rows of the table for these codes. */
+        Stream<Map.Entry<String, Entry>> of(String... codes) {
+            return Stream.of(codes).map(code -> Map.entry(code, this));
+        }
+    }
 
     /** The JDK's HTTP client discards the body of a 401. EC2 sends 401 only for bad credentials. */
     private static final String BODILESS_AUTH_FAILURE = "HTTP 401";
@@ -215,122 +221,76 @@ public final class AwsErrors {
     }
 
     private static Map<String, Entry> table() {
-        Map<String, Entry> table = new HashMap<>();
-        THROTTLED.forEach(code -> table.put(code, new Entry(TRANSIENT, "%s is throttled", RETRY)));
-        put(
-                table,
-                new Entry(DENIED, "this node's role lacks %s", "allow %s in the role's policy"),
-                "UnauthorizedOperation",
-                "AccessDenied",
-                "AccessDeniedException",
-                "Client.UnauthorizedOperation");
-        put(
-                table,
-                new Entry(
-                        DENIED,
-                        "AWS rejected this node's credentials for %s",
-                        "check the instance profile, the clock of this node, and the parameter region"),
-                AUTH_FAILURE,
-                BODILESS_AUTH_FAILURE,
-                "ExpiredToken",
-                "ExpiredTokenException",
-                "InvalidClientTokenId",
-                "UnrecognizedClientException",
-                "SignatureDoesNotMatch",
-                "RequestExpired",
-                "RequestTimeTooSkewed");
-        put(
-                table,
-                new Entry(DENIED, "this account cannot use %s in this region", "enable the region for this account"),
-                "OptInRequired",
-                "Blocked",
-                "PendingVerification");
-        put(
-                table,
-                new Entry(TRANSIENT, "the route changed just before %s", "nothing; it is retried automatically"),
-                "RouteAlreadyExists",
-                "InvalidRoute.NotFound");
-        put(
-                table,
-                new Entry(TRANSIENT, "the association changed just before %s", "nothing; it is retried automatically"),
-                "InvalidAssociationID.NotFound",
-                "Resource.AlreadyAssociated");
-        put(
-                table,
-                new Entry(
-                        DENIED,
-                        "%s needs an internet gateway",
-                        "attach an internet gateway to the VPC of the interface"),
-                "Gateway.NotAttached");
-        put(
-                table,
-                new Entry(DENIED, "%s failed: no such Elastic IP", "correct the parameter eip"),
-                "InvalidAllocationID.NotFound",
-                "InvalidAddress.NotFound");
-        put(
-                table,
-                new Entry(DENIED, "%s failed: no such hosted zone", "correct the parameter zone"),
-                "NoSuchHostedZone");
-        put(
-                table,
-                new Entry(DENIED, "%s failed: no such target group", "correct the parameter target-group"),
-                "TargetGroupNotFound");
-        put(
-                table,
-                new Entry(TRANSIENT, "the attachment of the volume is not as %s expects", RETRY),
-                "VolumeInUse",
-                "InvalidAttachment.NotFound");
-        put(
-                table,
-                new Entry(
-                        DENIED,
-                        "%s would exceed the volumes that this instance type can have",
-                        "detach another volume from this instance, or change its type"),
-                "AttachmentLimitExceeded");
-        put(
-                table,
-                new Entry(
-                        DENIED,
-                        "%s would exceed the addresses that an interface of this instance type can have",
-                        "unassign another address, set the parameter eni to a further interface, or change the instance type"),
-                "PrivateIpAddressLimitExceeded");
-        put(table, new Entry(TRANSIENT, "a resource that %s needs is changing state", RETRY), "IncorrectState");
-        put(
-                table,
-                new Entry(DENIED, "%s rejected a parameter", "check that the resource's parameters fit together"),
-                "InvalidParameterValue",
-                "InvalidParameterCombination",
-                "InvalidInput");
-        put(
-                table,
-                new Entry(
-                        DENIED, "%s would exceed a quota", "remove unused routes, or request a higher quota from AWS"),
-                "RouteLimitExceeded",
-                "MaxRoutesLimitExceeded");
-        put(
-                table,
-                new Entry(DENIED, "%s failed: no such route table", "correct the parameter tables"),
-                "InvalidRouteTableID.NotFound",
-                "InvalidRouteTableId.Malformed",
-                "InvalidRouteTableID.Malformed");
-        put(
-                table,
-                new Entry(DENIED, "%s failed: no such network interface", "correct the parameters eni and region"),
-                "InvalidNetworkInterfaceID.NotFound",
-                "InvalidNetworkInterfaceId.Malformed",
-                "InvalidNetworkInterfaceID.Malformed");
-        put(
-                table,
-                new Entry(DENIED, "%s failed: no such VPC", "correct the parameter vpc"),
-                "InvalidVpcID.NotFound",
-                "InvalidVpcId.Malformed",
-                "InvalidVpcID.Malformed");
-        return Map.copyOf(table);
+        return Stream.of(
+                        retried("%s is throttled").of(THROTTLED.toArray(String[]::new)),
+                        denied("this node's role lacks %s", "allow %s in the role's policy")
+                                .of(
+                                        "UnauthorizedOperation",
+                                        "AccessDenied",
+                                        "AccessDeniedException",
+                                        "Client.UnauthorizedOperation"),
+                        denied(
+                                        "AWS rejected this node's credentials for %s",
+                                        "check the instance profile, the clock of this node, and the parameter region")
+                                .of(
+                                        AUTH_FAILURE,
+                                        BODILESS_AUTH_FAILURE,
+                                        "ExpiredToken",
+                                        "ExpiredTokenException",
+                                        "InvalidClientTokenId",
+                                        "UnrecognizedClientException",
+                                        "SignatureDoesNotMatch",
+                                        "RequestExpired",
+                                        "RequestTimeTooSkewed"),
+                        denied("this account cannot use %s in this region", "enable the region for this account")
+                                .of("OptInRequired", "Blocked", "PendingVerification"),
+                        retried("the route changed just before %s").of("RouteAlreadyExists", "InvalidRoute.NotFound"),
+                        retried("the association changed just before %s")
+                                .of("InvalidAssociationID.NotFound", "Resource.AlreadyAssociated"),
+                        denied("%s needs an internet gateway", "attach an internet gateway to the VPC of the interface")
+                                .of("Gateway.NotAttached"),
+                        denied("%s failed: no such Elastic IP", "correct the parameter eip")
+                                .of("InvalidAllocationID.NotFound", "InvalidAddress.NotFound"),
+                        denied("%s failed: no such hosted zone", "correct the parameter zone")
+                                .of("NoSuchHostedZone"),
+                        denied("%s failed: no such target group", "correct the parameter target-group")
+                                .of("TargetGroupNotFound"),
+                        retried("the attachment of the volume is not as %s expects")
+                                .of("VolumeInUse", "InvalidAttachment.NotFound"),
+                        denied(
+                                        "%s would exceed the volumes that this instance type can have",
+                                        "detach another volume from this instance, or change its type")
+                                .of("AttachmentLimitExceeded"),
+                        denied(
+                                        "%s would exceed the addresses that an interface of this instance type can have",
+                                        "unassign another address, set the parameter eni to a further interface, or change the instance type")
+                                .of("PrivateIpAddressLimitExceeded"),
+                        retried("a resource that %s needs is changing state").of("IncorrectState"),
+                        denied("%s rejected a parameter", "check that the resource's parameters fit together")
+                                .of("InvalidParameterValue", "InvalidParameterCombination", "InvalidInput"),
+                        denied("%s would exceed a quota", "remove unused routes, or request a higher quota from AWS")
+                                .of("RouteLimitExceeded", "MaxRoutesLimitExceeded"),
+                        denied("%s failed: no such route table", "correct the parameter tables")
+                                .of(
+                                        "InvalidRouteTableID.NotFound",
+                                        "InvalidRouteTableId.Malformed",
+                                        "InvalidRouteTableID.Malformed"),
+                        denied("%s failed: no such network interface", "correct the parameters eni and region")
+                                .of(
+                                        "InvalidNetworkInterfaceID.NotFound",
+                                        "InvalidNetworkInterfaceId.Malformed",
+                                        "InvalidNetworkInterfaceID.Malformed"),
+                        denied("%s failed: no such VPC", "correct the parameter vpc")
+                                .of("InvalidVpcID.NotFound", "InvalidVpcId.Malformed", "InvalidVpcID.Malformed"))
+                .flatMap(rows -> rows)
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static void put(Map<String, Entry> table, Entry entry, String... codes) {
-        for (String code : codes) {
-            table.put(code, entry);
-        }
+    private static Entry denied(String why, String next) {
+        return new Entry(DENIED, why, next);
+    }
+
+    private static Entry retried(String why) {
+        return new Entry(TRANSIENT, why, RETRY);
     }
 }

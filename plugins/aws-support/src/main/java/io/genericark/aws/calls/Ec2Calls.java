@@ -4,6 +4,9 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.network.EniId;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
@@ -23,6 +26,26 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
                 clients.reader(Ec2Client.class, Ec2Client::builder, place),
                 clients.writer(Ec2Client.class, Ec2Client::builder, place),
                 bounds);
+    }
+
+    /** Makes a call that changes nothing; see {@link AwsCall}. */
+    public <R> R read(String action, String what, Function<Ec2Client, R> call) throws KitException {
+        return AwsCall.read(action, region, what).run(() -> call.apply(reader));
+    }
+
+    /** Makes a call that changes something; see {@link AwsCall}. */
+    public void write(String action, String what, Function<Ec2Client, ?> call) throws KitException {
+        AwsCall.write(action, region, what).run(() -> call.apply(writer));
+    }
+
+    /** The timeouts for the request of a read. */
+    public Consumer<AwsRequestOverrideConfiguration.Builder> readLimit() {
+        return bounds.read();
+    }
+
+    /** The timeouts for the request of a write. */
+    public Consumer<AwsRequestOverrideConfiguration.Builder> writeLimit() {
+        return bounds.write();
     }
 
     /** A network interface; empty if the region has none with this id that the caller may see. */
@@ -53,11 +76,10 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
 
     /** Switches off the source/destination check, so that an interface accepts packets to other addresses. Sent once; blocks. */
     public void switchOffSourceDestCheck(EniId eni) throws KitException {
-        AwsCall.write(
-                        "ec2:ModifyNetworkInterfaceAttribute",
-                        region,
-                        "the source/dest check of " + eni + " was not switched off")
-                .run(() -> writer.modifyNetworkInterfaceAttribute(request -> request.networkInterfaceId(eni.value())
+        write(
+                "ec2:ModifyNetworkInterfaceAttribute",
+                "the source/dest check of " + eni + " was not switched off",
+                client -> client.modifyNetworkInterfaceAttribute(request -> request.networkInterfaceId(eni.value())
                         .sourceDestCheck(check -> check.value(false))
                         .overrideConfiguration(bounds.write())));
     }

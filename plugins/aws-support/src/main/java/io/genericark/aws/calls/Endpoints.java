@@ -1,5 +1,8 @@
 package io.genericark.aws.calls;
 
+import io.genericark.api.ParameterSpec;
+import io.genericark.api.ParameterType;
+import io.genericark.api.Parameters;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashMap;
@@ -49,6 +52,17 @@ public record Endpoints(Optional<URI> everywhere, Map<String, URI> regions) {
             }
         }
         return new Endpoints(everywhere, regions);
+    }
+
+    /** Describes such a parameter, for a kit's descriptor. */
+    public static ParameterSpec parameter(String name, String api) {
+        return ParameterSpec.optional(
+                name, ParameterType.LIST, "custom URL of " + api + ", or one for each region as REGION=URL");
+    }
+
+    /** Parses the parameter of this name. */
+    public static Endpoints of(Parameters given, String name) {
+        return parse(name, given.list(name));
     }
 
     /** The custom URL for a region, if any. */

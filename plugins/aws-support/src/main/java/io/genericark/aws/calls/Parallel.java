@@ -51,9 +51,14 @@ public final class Parallel {
                 width, Thread.ofVirtual().name("aws-", 0).factory())) {
             return new ArrayList<>(threads.invokeAll(pieces, timeLeft.toNanos(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new KitException(Kind.TRANSIENT, "the action did not finish", "it was cancelled", "", e);
+            throw cancelled("the action did not finish", e);
         }
+    }
+
+    /** The failure of an action whose thread was interrupted; keeps the interrupt. */
+    public static KitException cancelled(String what, InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new KitException(Kind.TRANSIENT, what, "it was cancelled", "", e);
     }
 
     /** The result of a finished part; TRANSIENT if it was cut off. */

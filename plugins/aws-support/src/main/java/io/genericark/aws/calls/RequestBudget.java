@@ -58,8 +58,7 @@ public final class RequestBudget {
             pause.sleep(wait);
         } catch (InterruptedException e) {
             giveBack();
-            Thread.currentThread().interrupt();
-            throw new KitException(Kind.TRANSIENT, what, "it was cancelled", "", e);
+            throw Parallel.cancelled(what, e);
         }
     }
 

@@ -52,7 +52,7 @@ public record VpcRoute(String table, String destination, String target) {
                                 .networkInterfaceId(of("eni-", target))
                                 .transitGatewayId(of("tgw-", target))
                                 .vpcEndpointId(of("vpce-", target))
-                                .overrideConfiguration(ec2.bounds().write())));
+                                .overrideConfiguration(ec2.writeLimit())));
     }
 
     /** Creates a route. */
@@ -66,7 +66,7 @@ public record VpcRoute(String table, String destination, String target) {
                                 .networkInterfaceId(of("eni-", target))
                                 .transitGatewayId(of("tgw-", target))
                                 .vpcEndpointId(of("vpce-", target))
-                                .overrideConfiguration(ec2.bounds().write())));
+                                .overrideConfiguration(ec2.writeLimit())));
     }
 
     private AwsCall call(Ec2Calls ec2, String operation, String done) {

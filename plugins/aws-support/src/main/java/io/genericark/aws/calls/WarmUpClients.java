@@ -47,6 +47,16 @@ public final class WarmUpClients implements AutoCloseable {
         R make() throws KitException;
     }
 
+    /** Makes a write of EC2 twice: one succeeds, and one is refused. */
+    public void write(DryRuns.Call write) throws KitException {
+        answer.set(new Canned(200, EC2_DONE));
+        write.make();
+        refused(EC2_REFUSED, () -> {
+            write.make();
+            return write;
+        });
+    }
+
     /** The clients whose calls are answered in memory. */
     public AwsClients clients() {
         return clients;

@@ -154,17 +154,9 @@ public final class AwsNode {
 
     private static Optional<String> mac(String name) {
         try {
-            return Optional.ofNullable(NetworkInterface.getByName(name))
-                    .flatMap(AwsNode::hardwareAddress)
+            NetworkInterface found = NetworkInterface.getByName(name);
+            return Optional.ofNullable(found == null ? null : found.getHardwareAddress())
                     .map(HexFormat.ofDelimiter(":")::formatHex);
-        } catch (SocketException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<byte[]> hardwareAddress(NetworkInterface it) {
-        try {
-            return Optional.ofNullable(it.getHardwareAddress());
         } catch (SocketException e) {
             return Optional.empty();
         }

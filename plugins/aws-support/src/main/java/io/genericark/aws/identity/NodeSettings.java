@@ -34,12 +34,18 @@ public record NodeSettings(
             ParameterType.TEXT,
             ParameterReader.AUTO,
             "target network interface: auto = this instance's primary one, an eni- id, or a name such as ens6");
+    /** The parameter {@code endpoint}. */
+    public static final ParameterSpec ENDPOINT = Endpoints.parameter("endpoint", "the EC2 API");
+
+    /** The parameter {@code imds}. */
+    public static final ParameterSpec IMDS =
+            ParameterSpec.optional("imds", ParameterType.TEXT, "custom URL of the instance metadata service");
+
     private static final List<ParameterSpec> OWN = List.of(
             ParameterSpec.optional(
                     "region", ParameterType.TEXT, ParameterReader.AUTO, "AWS region: auto = this instance's"),
-            ParameterSpec.optional(
-                    "endpoint", ParameterType.LIST, "custom URL of the EC2 API, or one for each region as REGION=URL"),
-            ParameterSpec.optional("imds", ParameterType.TEXT, "custom URL of the instance metadata service"));
+            ENDPOINT,
+            IMDS);
 
     /** The parameters of a kit: its own, these, and {@code call-timeout}. */
     public static List<ParameterSpec> specsWith(ParameterSpec... ofTheKit) {
@@ -70,10 +76,7 @@ public record NodeSettings(
 
     private static NodeSettings of(Optional<InterfaceName> eni, Parameters given) {
         return new NodeSettings(
-                eni,
-                ParameterReader.unlessAuto(given, "region"),
-                Endpoints.parse("endpoint", given.list("endpoint")),
-                given.find("imds"));
+                eni, ParameterReader.unlessAuto(given, "region"), Endpoints.of(given, "endpoint"), given.find("imds"));
     }
 
     private static InterfaceName interfaceName(String text) {

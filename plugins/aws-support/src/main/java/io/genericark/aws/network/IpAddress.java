@@ -2,6 +2,8 @@ package io.genericark.aws.network;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -35,6 +37,15 @@ public record IpAddress(InetAddress value) {
 
     public boolean isIpv6() {
         return value instanceof Inet6Address;
+    }
+
+    /** Whether an interface of this node has it; also true if that cannot be found out. */
+    public boolean mayBeHere() {
+        try {
+            return NetworkInterface.getByInetAddress(value) != null;
+        } catch (SocketException e) {
+            return true;
+        }
     }
 
     private static String problem(String text) {

@@ -15,16 +15,9 @@ import java.util.regex.Pattern;
  * The secrets of a node: one file each, named like the secret and readable only by the user of the node. Stateless; each call
  * reads the file again.
  */
-public final class SecretFiles {
-
+public record SecretFiles(Path directory) {
     static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
     private static final int MAX_BYTES = 64 * 1024;
-
-    private final Path directory;
-
-    public SecretFiles(Path directory) {
-        this.directory = directory;
-    }
 
     /**
      * Reads a secret, without a line break at its end.

@@ -18,21 +18,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Runs programs for a script. */
-final class ExecCalls {
-
+record ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHistory history) {
     private static final int MAX_INPUT = 1024 * 1024;
-
-    private final KitContext ctx;
-    private final ActionProcesses processes;
-    private final Needs needs;
-    private final CallHistory history;
-
-    ExecCalls(KitContext ctx, ActionProcesses processes, Needs needs, CallHistory history) {
-        this.history = history;
-        this.ctx = ctx;
-        this.processes = processes;
-        this.needs = needs;
-    }
 
     Object exec(JsonNode arguments) throws KitException, InterruptedException {
         ExecRequest request = request(arguments);

@@ -23,17 +23,10 @@ import tools.jackson.databind.JsonNode;
  * Reads and writes small text files for a script. A write is atomic: a reader sees either the old text or the new one. Secrets
  * cannot be read this way, neither from their directory nor from the environment of a process.
  */
-final class FileCalls {
-
+record FileCalls(KitContext ctx) {
     private static final int MAX_BYTES = 1024 * 1024;
     private static final int MAX_ENTRIES = 10_000;
     private static final List<Path> OF_THE_KERNEL = List.of(Path.of("/proc"), Path.of("/sys"), Path.of("/dev"));
-
-    private final KitContext ctx;
-
-    FileCalls(KitContext ctx) {
-        this.ctx = ctx;
-    }
 
     /** Returns the text; null when there is no such file. */
     @Nullable

@@ -23,16 +23,9 @@ import javax.net.ssl.SSLException;
 import tools.jackson.databind.JsonNode;
 
 /** Sends HTTP requests for a script. Redirects are returned and not followed; long bodies are cut. */
-final class HttpCalls {
-
+record HttpCalls(KitContext ctx) {
     private static final int MAX_BODY_BYTES = 64 * 1024;
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
-
-    private final KitContext ctx;
-
-    HttpCalls(KitContext ctx) {
-        this.ctx = ctx;
-    }
 
     /** Created with the first call, so that unused it costs nothing. */
     private static final class Shared {

@@ -13,15 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Calls a {@link ScriptLibrary} on the class path for a script. Calls that change something check the gate first. */
-final class LibraryCalls {
-
+record LibraryCalls(KitContext ctx) {
     private static final JsonMapper JSON = JsonMapper.shared();
-
-    private final KitContext ctx;
-
-    LibraryCalls(KitContext ctx) {
-        this.ctx = ctx;
-    }
 
     /** Loaded with the first call, so that unused it costs nothing. */
     private static final class Shared {

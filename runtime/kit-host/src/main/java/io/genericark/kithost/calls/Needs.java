@@ -46,11 +46,6 @@ public final class Needs {
         return granted.stream().map(Need::word).toList();
     }
 
-    /** Whether the kit declares its needs. */
-    public boolean declared() {
-        return declared;
-    }
-
     void require(Need need, String call) throws KitException {
         if (!granted.contains(need)) {
             throw new KitException(

@@ -20,18 +20,11 @@ import org.xbill.DNS.Type;
 import tools.jackson.databind.JsonNode;
 
 /** Network checks for a script: TCP connections and DNS queries. */
-final class ProbeCalls {
-
+record ProbeCalls(KitContext ctx) {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(1);
     private static final Duration RESOLVE_WITHIN = Duration.ofSeconds(2);
     private static final List<String> TYPES = List.of("A", "AAAA", "CNAME", "TXT");
     private static final int DNS_PORT = 53;
-
-    private final KitContext ctx;
-
-    ProbeCalls(KitContext ctx) {
-        this.ctx = ctx;
-    }
 
     Object tcpConnect(JsonNode arguments) throws InterruptedException {
         String address = Arguments.text(arguments, "address");

@@ -18,17 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The state that a resource keeps on this node: named JSON values in one durable file per resource. There is only one writer,
  * because the actions of a resource run one after another.
  */
-final class StateCalls {
-
+record StateCalls(KitContext ctx) {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final int FORMAT = 1;
     private static final int MAX_BYTES = 64 * 1024;
-
-    private final KitContext ctx;
-
-    StateCalls(KitContext ctx) {
-        this.ctx = ctx;
-    }
 
     @Nullable
     Object get(JsonNode arguments) throws KitException, IOException {

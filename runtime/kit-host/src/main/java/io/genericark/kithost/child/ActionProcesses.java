@@ -58,15 +58,6 @@ public final class ActionProcesses {
      *
      * @throws InterruptedException when the action was stopped
      */
-    public ChildResult run(List<String> argv, Duration timeout) throws InterruptedException {
-        return run(ExecRequest.of(argv, timeout));
-    }
-
-    /**
-     * Runs a program until it ends or the action times out.
-     *
-     * @throws InterruptedException when the action was stopped
-     */
     public ChildResult run(ExecRequest request) throws InterruptedException {
         used = true;
         return children.run(command(request, ctx.tag() + "." + action.word()));

@@ -97,15 +97,6 @@ public final class ScriptKits {
         }
     }
 
-    /**
-     * For a directory that need not exist.
-     *
-     * @param work the directory for copies of it
-     */
-    public ScriptKits(Path directory, Children children, Python python, Path work) {
-        this(directory, children, python, work, _ -> true);
-    }
-
     /** The same for some of the entries. {@link #reload} makes it ask again. */
     public ScriptKits(Path directory, Children children, Python python, Path work, Predicate<Path> isWanted) {
         this(directory, children, python, work, isWanted, Origin.OWN);

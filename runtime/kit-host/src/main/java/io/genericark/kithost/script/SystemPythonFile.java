@@ -31,9 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
  * A Python file on the system's {@code python3}, with a child process for each call. The protocol is the same as on GraalPy, over
  * the child's standard input and output, which are hidden from the file. As for any executable, time, processes and output of
  * the child are limited, but not its access to the machine.
+ *
+ * @param root the directory from which it may import
  */
-final class SystemPythonFile implements ScriptFile {
-
+record SystemPythonFile(Path interpreter, Path path, Path root, Children children) implements ScriptFile {
     private static final Logger LOG = LoggerFactory.getLogger(SystemPythonFile.class);
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String PROGRAM = GuestCode.text("prelude.py") + "\n" + GuestCode.text("runner.py");
@@ -42,23 +43,6 @@ final class SystemPythonFile implements ScriptFile {
     private static final Duration LOAD_WITHIN = Duration.ofSeconds(10);
     private static final Duration END_WITHIN = Duration.ofSeconds(2);
     private static final int MAX_LINE_BYTES = 4 * 1024 * 1024;
-
-    private final Path interpreter;
-    private final Path path;
-    private final Path root;
-    private final Children children;
-
-    /**
-     * Does not read the file yet.
-     *
-     * @param root the directory from which it may import
-     */
-    SystemPythonFile(Path interpreter, Path path, Path root, Children children) {
-        this.interpreter = interpreter;
-        this.path = path;
-        this.root = root;
-        this.children = children;
-    }
 
     @Override
     public String describe() throws KitException {

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,7 +115,7 @@ class LintTest {
         Files.setPosixFilePermissions(directory.resolve("web/letgo"), PosixFilePermissions.fromString("rw-r--r--"));
         script("web/kit.conf", "summary = x\nversion = 1\n");
 
-        var ready = Scratch.kits(directory, directory.resolve("no-plugins"));
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
 
         assertThat(found(ready, "fine.js")).isEmpty();
         assertThat(found(ready, "syntax.js")).containsExactly("syntax.js:3 error");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,7 +109,7 @@ class KitTemplateTest {
             template.write(new Names("in-" + template.name().toLowerCase(Locale.ROOT), "", "", REPOSITORY), directory);
         }
 
-        var ready = Scratch.kits(directory, directory.resolve("no-plugins"));
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
 
         assertThat(ready.refused()).isEmpty();
         assertThat(ready.kits())

@@ -186,7 +186,7 @@ class FilesFromElsewhereTest {
 
     private void load() {
         Children children = new Children(root.resolve("output"), new ProcessMarker("ARK_RUN", root.toString()));
-        new ScriptKits(scripts, children, Python.SYSTEM, root.resolve("copies"))
+        new ScriptKits(scripts, children, Python.SYSTEM, root.resolve("copies"), _ -> true)
                 .load(
                         (FoundKit kit) -> summaries.put(
                                 kit.kit().descriptor().name(),

@@ -124,7 +124,7 @@ class MariadbWithDbaTest extends MariadbReplicas {
         require(git.waitFor() == 0, "this checkout has no commit " + RELEASE_0_3_0);
         Path output = root.resolve("output");
         Children children = new Children(output, new ProcessMarker("ARK_RUN", output.toString()));
-        ScriptKits kits = new ScriptKits(scripts, children, Python.SYSTEM, output.resolve("copies"));
+        ScriptKits kits = new ScriptKits(scripts, children, Python.SYSTEM, output.resolve("copies"), _ -> true);
         List<RecoveryKit> loaded = new ArrayList<>();
         await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
             kits.load(each -> loaded.add(each.kit()), _ -> {});

@@ -82,7 +82,8 @@ abstract class SampleKitContract extends RecoveryKitContract {
     private static ScriptKits scriptKits(Python python) {
         Path output = untilTheEnd().directory();
         ProcessMarker run = new ProcessMarker("ARK_RUN", output.toString());
-        return new ScriptKits(SampleKits.DIRECTORY, new Children(output, run), python, output.resolve("copies"));
+        return new ScriptKits(
+                SampleKits.DIRECTORY, new Children(output, run), python, output.resolve("copies"), _ -> true);
     }
 
     /** All classes of tests use the same kits. */

@@ -37,7 +37,7 @@ class ScriptKitsTest {
     void make() throws IOException {
         scripts = Files.createDirectory(root.resolve("scripts"));
         Children children = new Children(root.resolve("output"), new ProcessMarker("ARK_RUN", root.toString()));
-        kits = new ScriptKits(scripts, children, Python.SYSTEM, root.resolve("copies"));
+        kits = new ScriptKits(scripts, children, Python.SYSTEM, root.resolve("copies"), _ -> true);
     }
 
     @Test

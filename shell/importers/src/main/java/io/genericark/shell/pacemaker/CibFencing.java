@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Translates fence devices. Pacemaker takes a service over only after fencing, which is the mode {@code before}. If it fences and the result
  * does not, nothing is started. A device's credentials are never written.
  */
-final class CibFencing {
+record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
     private static final String EC2 = "ec2-fencing";
     private static final String VCENTER_SECRET = "vcenter";
     private static final String INSTANCE_ID = "i-[0-9a-f]+";
@@ -29,16 +29,6 @@ final class CibFencing {
 
     /** How a node is fenced: by which device, and by what name the device knows it. */
     private record Target(Device device, String plug) {}
-
-    private final Cib cib;
-    private final CibNodes nodes;
-    private final CibResources resources;
-
-    CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
-        this.cib = cib;
-        this.nodes = nodes;
-        this.resources = resources;
-    }
 
     void translate() {
         var all = resources.fenceDevices().stream()

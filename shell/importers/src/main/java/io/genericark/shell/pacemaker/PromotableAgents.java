@@ -11,16 +11,10 @@ import java.util.stream.Stream;
  * Translates promotable clones. A clone never becomes a resource of its own agent: one instance on the nodes' own copies of the data would
  * serve an old copy after a failover.
  */
-final class PromotableAgents {
+record PromotableAgents(Cib cib) {
     static final String DRBD = "drbd";
 
     private static final String DRBD_GUIDE = "docs/guides/replicated-disk.md";
-
-    private final Cib cib;
-
-    PromotableAgents(Cib cib) {
-        this.cib = cib;
-    }
 
     /** The resource that stands for the promoted instance; empty if there is none, and a step says what to do. */
     Optional<TranslatedResource> translate(XmlElement clone) {

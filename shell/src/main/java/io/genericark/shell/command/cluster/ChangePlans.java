@@ -36,27 +36,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SortedSet;
 
-/** Finds, shows and makes the changes that bring a cluster to a definition. */
-final class ChangePlans {
+/**
+ * Finds, shows and makes the changes that bring a cluster to a definition.
+ *
+ * @param file what it is called
+ * @param again the command that continues after an interruption
+ */
+record ChangePlans(Ark ark, String file, String again) {
     private record Row(Change.Kind kind, String subject, String text) {}
 
     private record Document(List<Row> changes, List<Kept> kept, List<Step> steps, SortedSet<Tag> outdated) {}
-
-    private final Ark ark;
-    private final String file;
-    private final String again;
-
-    /**
-     * For one definition.
-     *
-     * @param file what it is called
-     * @param again the command that continues after an interruption
-     */
-    ChangePlans(Ark ark, String file, String again) {
-        this.ark = ark;
-        this.file = file;
-        this.again = again;
-    }
 
     /** The changes; fails if the cluster would refuse one of them. */
     static ChangePlan find(ClusterSnapshot snapshot, Definition wanted, Surplus surplus, NewParameters parameters) {

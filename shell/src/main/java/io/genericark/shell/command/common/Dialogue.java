@@ -9,13 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Questions at the console. A wrong answer is explained, and asked for again; Ctrl-C and Ctrl-D end the command. */
-public final class Dialogue {
-    private final Ark ark;
-
-    public Dialogue(Ark ark) {
-        this.ark = ark;
-    }
-
+public record Dialogue(Ark ark) {
     /** A paragraph, after an empty line. */
     public void explain(Message text) {
         ark.tell("\n" + ark.page().painted(Tone.PLAIN, ark.say(text), 0).stripTrailing());

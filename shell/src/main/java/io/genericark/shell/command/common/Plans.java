@@ -20,14 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Shows the effects of commands, and asks before they interrupt service. A plan that cannot happen is a {@link CommandFailure}. */
-public final class Plans {
-
-    private final Ark ark;
-
-    public Plans(Ark ark) {
-        this.ark = ark;
-    }
-
+public record Plans(Ark ark) {
     /** The steps that a command leads to; none if nothing has to change. */
     static List<Step> steps(ClusterSnapshot snapshot, Command command) {
         return steps(snapshot, List.of(command));

@@ -28,11 +28,9 @@ import org.jspecify.annotations.Nullable;
  * What a planned move would write in AWS for the VIPs that cross regions, as this node observes it now. A failover never asks: any path
  * to a running node is better than all paths to a dead one.
  */
-public final class VipMoves {
+public record VipMoves(Ark ark) {
     /** The kit whose VIPs may have no path to another node. */
     private static final String KIT = "cross-region-tgw";
-
-    private final Ark ark;
 
     /** One write in AWS. */
     public record Write(Tag tag, String operation, String target, String change) {
@@ -43,10 +41,6 @@ public final class VipMoves {
                     change.step().target(),
                     change.step().change());
         }
-    }
-
-    public VipMoves(Ark ark) {
-        this.ark = ark;
     }
 
     /** The writes, in order. Fails if they would cut off clients, unless forced. Only warns if that cannot be found out. */

@@ -15,13 +15,7 @@ import java.util.stream.Stream;
  * The parameters of the kit that the line names, as {@code NAME=} and without those that the line has already, and after that their values, for
  * completion; none when the node does not answer.
  */
-public final class ParameterNames implements DescribedNames {
-    private final Ark ark;
-
-    ParameterNames(Ark ark) {
-        this.ark = ark;
-    }
-
+public record ParameterNames(Ark ark) implements DescribedNames {
     @Override
     public Map<String, String> described() {
         try {

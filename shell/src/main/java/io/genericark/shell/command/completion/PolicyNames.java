@@ -8,13 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Policies as {@code NAME=}, and after that the words that such a policy accepts; for completion. */
-public final class PolicyNames implements DescribedNames {
-    private final Ark ark;
-
-    PolicyNames(Ark ark) {
-        this.ark = ark;
-    }
-
+public record PolicyNames(Ark ark) implements DescribedNames {
     @Override
     public Map<String, String> described() {
         var names = new LinkedHashMap<String, String>();

@@ -8,17 +8,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The status as output of a monitoring plugin: one line, and 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. */
-final class Nagios {
+record Nagios(Ark ark) {
     private static final int OK = 0;
     private static final int WARNING = 1;
     private static final int CRITICAL = 2;
     private static final int UNKNOWN = 3;
-
-    private final Ark ark;
-
-    Nagios(Ark ark) {
-        this.ark = ark;
-    }
 
     int call(Supplier<StatusView> status) {
         try {

@@ -1,13 +1,13 @@
 package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
-import io.genericark.aws.calls.AwsCall;
 import io.genericark.aws.calls.Ec2Calls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import software.amazon.awssdk.core.pagination.sync.SdkIterable;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.PrefixListEntry;
@@ -38,9 +38,7 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeVpcs",
                 "the VPCs",
-                () -> ec2.reader()
-                        .describeVpcsPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeVpcsPaginator(it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .vpcs());
     }
 
@@ -48,9 +46,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeSubnets",
                 "the subnets",
-                () -> ec2.reader()
-                        .describeSubnetsPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeSubnetsPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .subnets());
     }
 
@@ -58,9 +55,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeRouteTables",
                 "the route tables",
-                () -> ec2.reader()
-                        .describeRouteTablesPaginator(it -> it.maxResults(SHORT_PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeRouteTablesPaginator(
+                                it -> it.maxResults(SHORT_PAGE).overrideConfiguration(ec2.readLimit()))
                         .routeTables());
     }
 
@@ -69,10 +65,9 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeNetworkInterfaces",
                 "the network interfaces",
-                () -> ec2.reader()
-                        .describeNetworkInterfacesPaginator(it -> it.maxResults(PAGE)
+                client -> client.describeNetworkInterfacesPaginator(it -> it.maxResults(PAGE)
                                 .filters(filter(filter, values))
-                                .overrideConfiguration(ec2.bounds().read()))
+                                .overrideConfiguration(ec2.readLimit()))
                         .networkInterfaces());
     }
 
@@ -81,10 +76,9 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeSecurityGroups",
                 "the security groups",
-                () -> ec2.reader()
-                        .describeSecurityGroupsPaginator(it -> it.maxResults(PAGE)
+                client -> client.describeSecurityGroupsPaginator(it -> it.maxResults(PAGE)
                                 .filters(filter("vpc-id", vpcs))
-                                .overrideConfiguration(ec2.bounds().read()))
+                                .overrideConfiguration(ec2.readLimit()))
                         .securityGroups());
     }
 
@@ -92,9 +86,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeNetworkAcls",
                 "the network ACLs",
-                () -> ec2.reader()
-                        .describeNetworkAclsPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeNetworkAclsPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .networkAcls());
     }
 
@@ -102,9 +95,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeTransitGateways",
                 "the transit gateways",
-                () -> ec2.reader()
-                        .describeTransitGatewaysPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeTransitGatewaysPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .transitGateways());
     }
 
@@ -113,9 +105,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeTransitGatewayAttachments",
                 "the attachments of transit gateways",
-                () -> ec2.reader()
-                        .describeTransitGatewayAttachmentsPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeTransitGatewayAttachmentsPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .transitGatewayAttachments());
     }
 
@@ -123,9 +114,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeTransitGatewayVpcAttachments",
                 "the attachments of VPCs",
-                () -> ec2.reader()
-                        .describeTransitGatewayVpcAttachmentsPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeTransitGatewayVpcAttachmentsPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .transitGatewayVpcAttachments());
     }
 
@@ -133,9 +123,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeTransitGatewayPeeringAttachments",
                 "the peerings of transit gateways",
-                () -> ec2.reader()
-                        .describeTransitGatewayPeeringAttachmentsPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeTransitGatewayPeeringAttachmentsPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .transitGatewayPeeringAttachments());
     }
 
@@ -143,9 +132,8 @@ record Ec2Reads(Ec2Calls ec2) {
         return all(
                 "DescribeTransitGatewayRouteTables",
                 "the route tables of transit gateways",
-                () -> ec2.reader()
-                        .describeTransitGatewayRouteTablesPaginator(it -> it.maxResults(PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                client -> client.describeTransitGatewayRouteTablesPaginator(
+                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
                         .transitGatewayRouteTables());
     }
 
@@ -154,23 +142,21 @@ record Ec2Reads(Ec2Calls ec2) {
         return call(
                 "SearchTransitGatewayRoutes",
                 "the routes of " + table,
-                () -> ec2.reader()
-                        .searchTransitGatewayRoutes(it -> it.transitGatewayRouteTableId(table)
-                                .maxResults(PAGE)
-                                .filters(filters.entrySet().stream()
-                                        .map(entry -> filter(entry.getKey(), entry.getValue()))
-                                        .toList())
-                                .overrideConfiguration(ec2.bounds().read())));
+                client -> client.searchTransitGatewayRoutes(it -> it.transitGatewayRouteTableId(table)
+                        .maxResults(PAGE)
+                        .filters(filters.entrySet().stream()
+                                .map(entry -> filter(entry.getKey(), entry.getValue()))
+                                .toList())
+                        .overrideConfiguration(ec2.readLimit())));
     }
 
     List<PrefixListEntry> entries(String prefixList) throws KitException {
         return all(
                 "GetManagedPrefixListEntries",
                 "the entries of " + prefixList,
-                () -> ec2.reader()
-                        .getManagedPrefixListEntriesPaginator(it -> it.prefixListId(prefixList)
+                client -> client.getManagedPrefixListEntriesPaginator(it -> it.prefixListId(prefixList)
                                 .maxResults(SHORT_PAGE)
-                                .overrideConfiguration(ec2.bounds().read()))
+                                .overrideConfiguration(ec2.readLimit()))
                         .entries());
     }
 
@@ -178,12 +164,11 @@ record Ec2Reads(Ec2Calls ec2) {
         return Filter.builder().name(name).values(values).build();
     }
 
-    private <T> List<T> all(String action, String what, Supplier<SdkIterable<T>> pages) throws KitException {
-        return call(action, what, () -> pages.get().stream().toList());
+    private <T> List<T> all(String action, String what, Function<Ec2Client, SdkIterable<T>> pages) throws KitException {
+        return call(action, what, client -> pages.apply(client).stream().toList());
     }
 
-    private <R> R call(String action, String what, Supplier<R> call) throws KitException {
-        return AwsCall.read("ec2:" + action, ec2.region(), what + " in " + ec2.region() + " were not read")
-                .run(call);
+    private <R> R call(String action, String what, Function<Ec2Client, R> call) throws KitException {
+        return ec2.read("ec2:" + action, what + " in " + ec2.region() + " were not read", call);
     }
 }

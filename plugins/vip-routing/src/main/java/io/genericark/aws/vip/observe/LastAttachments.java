@@ -43,7 +43,7 @@ final class LastAttachments {
 
     private TgwTable named(TgwTable table, List<CidrBlock> vips, TopologyIndex index) {
         return table.with(table.routes().stream()
-                .map(route -> route.origin() == Origin.STATIC && isFor(vips, route.destination())
+                .map(route -> route.origin() == Origin.STATIC && vips.stream().anyMatch(route.destination()::isOf)
                         ? named(table, route, index)
                         : route)
                 .toList());
@@ -74,9 +74,5 @@ final class LastAttachments {
                 })
                 .map(Attachment::id)
                 .findFirst();
-    }
-
-    private static boolean isFor(List<CidrBlock> vips, Destination destination) {
-        return vips.stream().anyMatch(vip -> destination.prefix(vip) == vip.prefix());
     }
 }

@@ -2,7 +2,6 @@ package io.genericark.aws.vip.observe;
 
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.KnownRoutes.VipRoute;
-import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Place;
 import io.genericark.aws.vip.topology.TableId;
@@ -64,16 +63,14 @@ public record Observation(
         Set<VipRoute> routes = new HashSet<>();
         for (CidrBlock vip : vips) {
             topology.routeTables().stream()
-                    .filter(table -> table.routes().stream().anyMatch(route -> isOf(vip, route.destination())))
+                    .filter(table -> table.routes().stream()
+                            .anyMatch(route -> route.destination().isOf(vip)))
                     .forEach(table -> routes.add(new VipRoute(table.id().value(), vip)));
             topology.tgwTables().stream()
-                    .filter(table -> table.routes().stream().anyMatch(route -> isOf(vip, route.destination())))
+                    .filter(table -> table.routes().stream()
+                            .anyMatch(route -> route.destination().isOf(vip)))
                     .forEach(table -> routes.add(new VipRoute(table.id().value(), vip)));
         }
         return routes;
-    }
-
-    private static boolean isOf(CidrBlock vip, Destination destination) {
-        return destination.prefix(vip) == vip.prefix();
     }
 }

@@ -61,11 +61,6 @@ public record ObservationRequest(
         return regions.isEmpty();
     }
 
-    /** Whether to read a region. */
-    boolean includes(String region) {
-        return isFollowing() || region.equals(home) || regions.contains(region);
-    }
-
     /** This node's own credentials and each role's. */
     Set<RegionAccess> in(String region) {
         Set<RegionAccess> all = new LinkedHashSet<>();

@@ -2,7 +2,6 @@ package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
 import io.genericark.aws.calls.Role;
-import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.Observation.Link;
 import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;
@@ -215,6 +214,6 @@ final class TopologyAssembler {
     }
 
     private boolean isOfVip(Destination destination) {
-        return request.vips().stream().anyMatch((CidrBlock vip) -> destination.prefix(vip) == vip.prefix());
+        return request.vips().stream().anyMatch(destination::isOf);
     }
 }

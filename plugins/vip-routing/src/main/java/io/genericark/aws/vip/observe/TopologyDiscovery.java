@@ -3,6 +3,7 @@ package io.genericark.aws.vip.observe;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;
 import io.genericark.aws.vip.observe.PlaceReader.Result;
@@ -141,8 +142,7 @@ final class TopologyDiscovery {
                     new KitException(Kind.TRANSIENT, where + " was not read", "the action ran out of time", "", e),
                     true);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new KitException(Kind.TRANSIENT, "reading from AWS did not finish", "it was cancelled", "", e);
+            throw Parallel.cancelled("reading from AWS did not finish", e);
         } catch (ExecutionException e) {
             return new Failed(
                     new KitException(

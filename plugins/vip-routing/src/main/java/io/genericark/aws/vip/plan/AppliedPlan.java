@@ -30,7 +30,7 @@ public final class AppliedPlan {
         for (VipChange change : changes) {
             after = switch (change) {
                 case SourceDestCheckOff off -> withCheckOff(after, off.eni());
-                case RouteChange route -> with(after, route);
+                case RouteChange route -> withRoute(after, route.table(), route.destination(), route.to());
             };
         }
         return after;
@@ -41,10 +41,6 @@ public final class AppliedPlan {
         return topology.withEnis(topology.enis().stream()
                 .map(eni -> eni.id().equals(id) ? eni.with(Eni.SourceDestCheck.OFF) : eni)
                 .toList());
-    }
-
-    private static Topology with(Topology topology, RouteChange change) {
-        return withRoute(topology, change.table(), change.destination(), change.to());
     }
 
     /** The topology once a table has this static route. */

@@ -10,16 +10,7 @@ import io.genericark.aws.vip.topology.TopologyIndex;
 import java.util.Optional;
 
 /** The reason for changing a table, in one sentence. */
-final class ChangeReason {
-
-    private final TopologyIndex index;
-    private final Eni owner;
-
-    ChangeReason(TopologyIndex index, Eni owner) {
-        this.index = index;
-        this.owner = owner;
-    }
-
+record ChangeReason(TopologyIndex index, Eni owner) {
     String of(TableId table, CidrBlock vip, Optional<String> now, RouteChoice choice) {
         String wanted = wanted(table, choice.nextHops().getFirst());
         return now.map(it -> table + " routes " + vip + " to " + it + " instead of " + wanted)

@@ -48,22 +48,22 @@ final class Findings {
                 .map(table -> table.id().value())
                 .collect(Collectors.joining(", "));
         if (!dead.isEmpty()) {
-            all.add(PlanFinding.of(
+            add(
                     Kind.DOWN,
                     plan.vip() + " is unreachable",
                     dead + " routes it to " + plan.owner().shown()
                             + ", but the route is a blackhole: the interface is not attached to a running instance",
-                    "attach the interface, or switch over to another node"));
+                    "attach the interface, or switch over to another node");
         }
         if (!plan.arrives()) {
-            all.add(PlanFinding.of(
+            add(
                     Kind.OBSTACLE,
                     plan.vip() + " cannot be routed to " + plan.owner().shown(),
                     own.isEmpty()
                             ? "no route table of " + plan.owner().vpc() + " was found"
                             : "no route table of " + plan.owner().vpc()
                                     + " has a route for it that may be changed, or already points there",
-                    "create a route for " + plan.vip() + " there, or set create-missing=true"));
+                    "create a route for " + plan.vip() + " there, or set create-missing=true");
         }
     }
 
@@ -73,13 +73,13 @@ final class Findings {
                     && plan.isInScope(entry.getKey())
                     && !plan.choices().containsKey(entry.getKey())
                     && !isDroppedByDesign(entry.getKey())) {
-                all.add(PlanFinding.of(
+                add(
                         kept.kind(),
                         plan.vip() + " is not changed in " + entry.getKey(),
                         "it " + kept.why(),
                         kept.kind() == Kind.AMBIGUOUS
                                 ? "create a separate route for the VIP there"
-                                : "change that route yourself if clients there need the VIP"));
+                                : "change that route yourself if clients there need the VIP");
             }
         }
     }
@@ -101,7 +101,7 @@ final class Findings {
         TopologyIndex after = new TopologyIndex(AppliedPlan.of(plan.index().topology(), plan.changes()));
         List<TableId> exposed = isolation.exposedIn(after);
         byBarrier(exposed)
-                .forEach((barrier, tables) -> all.add(PlanFinding.of(
+                .forEach((barrier, tables) -> add(
                         Kind.EXPOSED,
                         plan.vip() + " is reachable from " + isolation.networksOf(tables),
                         barrier + " for the own address of " + plan.owner().shown()
@@ -110,7 +110,7 @@ final class Findings {
                                         ? "to keep that network out, give the VIP a blackhole in "
                                         : "to keep that network out, remove the route that covers the VIP from ")
                                 + barrier.table()
-                                + "; to admit it, route that address, too, or list the table in include-tables")));
+                                + "; to admit it, route that address, too, or list the table in include-tables"));
         AddressTrace trace = new AddressTrace(after, plan.owner(), plan.vip());
         return exposed.stream().flatMap(table -> trace.tables(table).stream()).collect(Collectors.toSet());
     }
@@ -134,7 +134,7 @@ final class Findings {
                 .toList();
         String waiting = tables(open.stream().filter(hoped::contains).toList());
         if (!waiting.isEmpty()) {
-            all.add(PlanFinding.of(
+            add(
                     Kind.WAITING,
                     plan.vip() + " is not changed in " + waiting,
                     "the path from there passes places that could not be read ("
@@ -142,7 +142,7 @@ final class Findings {
                                     .map(UnreadPlace::toString)
                                     .collect(Collectors.joining(", "))
                             + ") and could be a loop",
-                    "nothing; it is planned once they can be read"));
+                    "nothing; it is planned once they can be read");
         }
         Map<Boolean, List<TableId>> byIsolation = open.stream()
                 .filter(table -> !hoped.contains(table))
@@ -150,23 +150,23 @@ final class Findings {
         byBarrier(byIsolation.getOrDefault(true, List.of()).stream()
                         .filter(table -> plan.isInUse(table) && getsPackets(table) && !exposed.contains(table))
                         .toList())
-                .forEach((barrier, tables) -> all.add(PlanFinding.of(
+                .forEach((barrier, tables) -> add(
                         Kind.NO_WAY,
                         plan.vip() + " is not changed in " + tables(tables),
                         barrier + " for the own address of " + plan.owner().shown(),
-                        "if clients there need the VIP, route that address, or list the table in include-tables")));
+                        "if clients there need the VIP, route that address, or list the table in include-tables"));
         List<TableId> stranded = byIsolation.getOrDefault(false, List.of());
         addGuarded(stranded.stream()
                 .filter(table -> !plan.rules().mayDeviate(table) && getsPackets(table))
                 .toList());
         String lost = tables(stranded.stream().filter(plan.rules()::mayDeviate).toList());
         if (!lost.isEmpty()) {
-            all.add(PlanFinding.of(
+            add(
                     Kind.NO_WAY,
                     plan.vip() + " is not changed in " + lost,
                     "no path of available attachments, associated tables and writable routes leads from there to "
                             + plan.owner().shown(),
-                    "run `ark vip verify` to see the first wrong table"));
+                    "run `ark vip verify` to see the first wrong table");
         }
     }
 
@@ -186,11 +186,11 @@ final class Findings {
                     last.equals(table) ? "it cannot follow " + path : last + ", on " + path + ", does not pass it on";
             byCause.computeIfAbsent(cause, _ -> new ArrayList<>()).add(table);
         }
-        byCause.forEach((cause, tables) -> all.add(PlanFinding.of(
+        byCause.forEach((cause, tables) -> add(
                 Kind.NO_WAY,
                 plan.vip() + " is not changed in " + tables(tables),
                 cause + ", and another path could bypass a firewall or a blackhole",
-                "run `ark vip verify` to see where the path ends")));
+                "run `ark vip verify` to see where the path ends"));
     }
 
     /** If the node's own address arrives from a table, the last one on that path from which the VIP does not; else the table itself. */
@@ -244,12 +244,12 @@ final class Findings {
                 .map(Map.Entry::getKey)
                 .toList());
         if (!tables.isEmpty()) {
-            all.add(PlanFinding.of(
+            add(
                     Kind.DETOUR,
                     plan.vip() + " takes a detour in " + tables,
                     "it cannot follow the path from there to the own address of "
                             + plan.owner().shown(),
-                    "run `ark vip verify` to see whether replies return, and repair that path"));
+                    "run `ark vip verify` to see whether replies return, and repair that path");
         }
     }
 
@@ -268,16 +268,20 @@ final class Findings {
             String subnets = unserved.stream()
                     .map(subnet -> subnet.id() + " (" + subnet.zone() + ")")
                     .collect(Collectors.joining(", "));
-            all.add(PlanFinding.of(
+            add(
                     Kind.ZONE,
                     plan.vip() + " cannot be reached from " + subnets,
                     "the attachment of " + table.vpc() + " to "
                             + choice.nextHops().getFirst() + " has no subnet in that zone",
-                    "add one to the attachment if clients there need the VIP"));
+                    "add one to the attachment if clients there need the VIP");
         }
     }
 
     static String tables(List<TableId> tables) {
         return new TreeSet<>(tables).stream().map(TableId::value).collect(Collectors.joining(", "));
+    }
+
+    private void add(Kind kind, String what, String why, String next) {
+        all.add(PlanFinding.of(kind, what, why, next));
     }
 }

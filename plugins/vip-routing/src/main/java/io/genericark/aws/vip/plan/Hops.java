@@ -166,9 +166,7 @@ final class Hops {
     }
 
     boolean isOfOwner(TableId id) {
-        return index.routeTable(id)
-                .filter(table -> table.vpc().equals(owner.vpc()))
-                .isPresent();
+        return index.isTableOf(id, owner.vpc());
     }
 
     private Optional<List<TableId>> intoTgw(RouteTable table, TgwId tgw) {

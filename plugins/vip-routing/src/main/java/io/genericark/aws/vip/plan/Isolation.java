@@ -73,7 +73,7 @@ public final class Isolation {
 
     private Optional<Barrier> barrier(TableId from, AddressTrace trace) {
         List<TableId> passed = trace.tables(from);
-        if (passed.stream().anyMatch(this::isOfNode)) {
+        if (passed.stream().anyMatch(id -> index.isTableOf(id, node.vpc()))) {
             return Optional.empty();
         }
         List<Optional<Barrier>> ends = trace.ends(from).stream()
@@ -82,10 +82,6 @@ public final class Isolation {
                         .filter(barrier -> !listed.contains(barrier.table())))
                 .toList();
         return ends.isEmpty() || ends.stream().anyMatch(Optional::isEmpty) ? Optional.empty() : ends.getFirst();
-    }
-
-    private boolean isOfNode(TableId id) {
-        return index.routeTable(id).filter(it -> it.vpc().equals(node.vpc())).isPresent();
     }
 
     /** If a default route has led the packets into an egress VPC, the route is missing in the gateway's table before it. */

@@ -160,7 +160,7 @@ final class RouteOwnership {
     }
 
     private boolean isExact(Destination destination) {
-        return destination.prefix(vip) == vip.prefix();
+        return destination.isOf(vip);
     }
 
     /** Reasons to keep routes regardless of their targets. */

@@ -43,13 +43,9 @@ final class RoutingRules {
     }
 
     Path designed(TableId table) {
-        return scope.direct().isPresent() && isOfOwner(table) ? designed.delivered() : designed.of(table);
-    }
-
-    private boolean isOfOwner(TableId id) {
-        return index.routeTable(id)
-                .filter(table -> table.vpc().equals(owner.vpc()))
-                .isPresent();
+        return scope.direct().isPresent() && index.isTableOf(table, owner.vpc())
+                ? designed.delivered()
+                : designed.of(table);
     }
 
     boolean isFlat() {
@@ -88,7 +84,7 @@ final class RoutingRules {
     /** Whether a table without a route for the VIP may get one. */
     boolean mayCreate(TableId id) {
         Path path = designed(id);
-        if (isNamed(id) || isOfOwner(id)) {
+        if (isNamed(id) || index.isTableOf(id, owner.vpc())) {
             return true;
         }
         if (firewalls.guards(id, vip) || sendsVipToEgress(id) || servesOnlyEgress(id)) {

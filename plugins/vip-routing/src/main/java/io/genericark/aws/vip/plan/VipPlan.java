@@ -192,16 +192,10 @@ final class VipPlan {
                 .filter(table -> table.use() == RouteTable.Use.GATEWAY)
                 .isPresent();
         return switch (existing(id)) {
-            case ExistingRoute.Ours _ -> !ofGateway || isOfOwner(id);
+            case ExistingRoute.Ours _ -> !ofGateway || index.isTableOf(id, owner.vpc());
             case ExistingRoute.None _ -> !ofGateway && scope.missing() == Missing.CREATE && mayCreate(id);
             case ExistingRoute.Kept _ -> false;
         };
-    }
-
-    private boolean isOfOwner(TableId id) {
-        return index.routeTable(id)
-                .filter(table -> table.vpc().equals(owner.vpc()))
-                .isPresent();
     }
 
     private ExistingRoute existing(TableId table) {

@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.topology;
 
 /** The id of a transit gateway attachment, {@code tgw-attach-...}. */
-public record AttachmentId(String value) implements Comparable<AttachmentId> {
+public record AttachmentId(String value) implements Ec2Id {
     /**
      * Checks the prefix.
      *
@@ -11,11 +11,6 @@ public record AttachmentId(String value) implements Comparable<AttachmentId> {
         if (!value.startsWith("tgw-attach-")) {
             throw new IllegalArgumentException("\"" + value + "\" is not an attachment id (tgw-attach-...)");
         }
-    }
-
-    @Override
-    public int compareTo(AttachmentId other) {
-        return value.compareTo(other.value);
     }
 
     @Override

@@ -64,4 +64,9 @@ public sealed interface Destination {
             return id;
         }
     }
+
+    /** Whether it names this VIP itself, and does not merely cover it. */
+    default boolean isOf(CidrBlock vip) {
+        return prefix(vip) == vip.prefix();
+    }
 }

@@ -24,12 +24,6 @@ public record Eni(
     /** Stands for the name of a node whose interface has no tag. */
     public static final String UNNAMED = "an untagged node";
 
-    /** An interface of an instance, whose address is not known. */
-    public Eni(
-            EniId id, Place place, VpcId vpc, SubnetId subnet, SourceDestCheck sourceDestCheck, Optional<String> node) {
-        this(id, place, vpc, subnet, sourceDestCheck, node, Optional.empty(), Optional.empty());
-    }
-
     /** Whether it drops packets that are not addressed to it. */
     public enum SourceDestCheck {
         ON,

@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.topology;
 
 /** The id of a subnet, {@code subnet-...}. */
-public record SubnetId(String value) implements Comparable<SubnetId> {
+public record SubnetId(String value) implements Ec2Id {
     /**
      * Checks the prefix.
      *
@@ -11,11 +11,6 @@ public record SubnetId(String value) implements Comparable<SubnetId> {
         if (!value.startsWith("subnet-")) {
             throw new IllegalArgumentException("\"" + value + "\" is not a subnet id (subnet-...)");
         }
-    }
-
-    @Override
-    public int compareTo(SubnetId other) {
-        return value.compareTo(other.value);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.topology;
 
 /** The id of a route table: of a VPC, {@code rtb-...}, or of a transit gateway, {@code tgw-rtb-...}. */
-public record TableId(String value) implements Comparable<TableId> {
+public record TableId(String value) implements Ec2Id {
     /**
      * Checks the prefix.
      *
@@ -11,11 +11,6 @@ public record TableId(String value) implements Comparable<TableId> {
         if (!value.startsWith("rtb-") && !value.startsWith("tgw-rtb-")) {
             throw new IllegalArgumentException("\"" + value + "\" is not a route table id (rtb-... or tgw-rtb-...)");
         }
-    }
-
-    @Override
-    public int compareTo(TableId other) {
-        return value.compareTo(other.value);
     }
 
     @Override

@@ -16,9 +16,4 @@ public record Tgw(TgwId id, Place place, Optional<List<AttachmentId>> withPolicy
         withPolicyTable =
                 withPolicyTable.map(all -> all.stream().sorted().toList()).filter(all -> !all.isEmpty());
     }
-
-    /** A gateway without policy tables. */
-    public Tgw(TgwId id, Place place) {
-        this(id, place, Optional.empty());
-    }
 }

@@ -3,7 +3,7 @@ package io.genericark.aws.vip.topology;
 import java.util.regex.Pattern;
 
 /** The id of a transit gateway, {@code tgw-...}. */
-public record TgwId(String value) implements Comparable<TgwId> {
+public record TgwId(String value) implements Ec2Id {
     private static final Pattern OF_SOMETHING_ELSE = Pattern.compile("tgw-(attach|rtb)-.*");
 
     /**
@@ -15,11 +15,6 @@ public record TgwId(String value) implements Comparable<TgwId> {
         if (!value.startsWith("tgw-") || OF_SOMETHING_ELSE.matcher(value).matches()) {
             throw new IllegalArgumentException("\"" + value + "\" is not a transit gateway id (tgw-...)");
         }
-    }
-
-    @Override
-    public int compareTo(TgwId other) {
-        return value.compareTo(other.value);
     }
 
     @Override

@@ -272,4 +272,9 @@ public final class TopologyIndex {
                 .map(RouteTable::place)
                 .or(() -> tgwTable(table).flatMap(it -> tgw(it.tgw())).map(Tgw::place));
     }
+
+    /** Whether this is a table of the VPC. */
+    public boolean isTableOf(TableId id, VpcId vpc) {
+        return routeTable(id).filter(table -> table.vpc().equals(vpc)).isPresent();
+    }
 }

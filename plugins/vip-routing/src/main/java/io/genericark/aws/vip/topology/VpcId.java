@@ -1,7 +1,7 @@
 package io.genericark.aws.vip.topology;
 
 /** The id of a VPC, {@code vpc-...}. */
-public record VpcId(String value) implements Comparable<VpcId> {
+public record VpcId(String value) implements Ec2Id {
     /**
      * Checks the prefix.
      *
@@ -11,11 +11,6 @@ public record VpcId(String value) implements Comparable<VpcId> {
         if (!value.startsWith("vpc-")) {
             throw new IllegalArgumentException("\"" + value + "\" is not a VPC id (vpc-...)");
         }
-    }
-
-    @Override
-    public int compareTo(VpcId other) {
-        return value.compareTo(other.value);
     }
 
     @Override

@@ -23,13 +23,7 @@ import java.util.stream.Stream;
  * Finds the route that a table lacks, and gives the command that adds it. It never proposes to replace a route, which other
  * traffic may need, nor to override one that leads to a firewall or a blackhole. Pure.
  */
-final class MissingRoutes {
-    private final TopologyIndex index;
-
-    MissingRoutes(TopologyIndex index) {
-        this.index = index;
-    }
-
+record MissingRoutes(TopologyIndex index) {
     /** For a table that sends the VIP the wrong way. */
     Optional<Fix.Route> toVip(TableId table, CidrBlock vip, NextHop to) {
         return lacks(table, vip, vip) ? Optional.of(route(table, vip, to)) : Optional.empty();

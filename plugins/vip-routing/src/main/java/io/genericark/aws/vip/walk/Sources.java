@@ -91,7 +91,7 @@ final class Sources {
                 || !index.attachmentsOf(vpc.id()).isEmpty()
                 || index.tablesOf(vpc.id()).stream()
                         .flatMap(table -> table.routes().stream())
-                        .anyMatch(route -> route.destination().prefix(vip) == vip.prefix()
+                        .anyMatch(route -> route.destination().isOf(vip)
                                 || (route.destination().covers(vip)
                                         && route.target() instanceof Target.Other other
                                         && !other.isExit()));

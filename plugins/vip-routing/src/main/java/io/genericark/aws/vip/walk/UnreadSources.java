@@ -14,15 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the places where clients may be, but whose own tables are not known. No walk from there can be called good. Pure. */
-final class UnreadSources {
-    private final TopologyIndex index;
-    private final CidrBlock vip;
-
-    UnreadSources(TopologyIndex index, CidrBlock vip) {
-        this.index = index;
-        this.vip = vip;
-    }
-
+record UnreadSources(TopologyIndex index, CidrBlock vip) {
     List<Source> places() {
         return index.topology().unread().stream()
                 .<Source>map(Source.Unread::new)
