@@ -27,6 +27,7 @@ class Machine:
         self.socket = self.home / "run" / "admin.sock"
         self.systemctl = self.home / "run" / "systemd" / "systemctl"  # a stand-in, see `boot`
         self._group, self._switch = group / name, switch
+        self.launcher: tuple[str, ...] = ()  # a command that `boot` runs under
         self._environment = environment
         self._power: subprocess.Popen[bytes] | None = None
         self._clock_offset = 0.0
@@ -64,7 +65,7 @@ class Machine:
         }
         with (self.home / "console.log").open("ab") as console:
             self._power = subprocess.Popen(
-                [HERE / "boot", self._group, self.home, self.name],
+                [*self.launcher, HERE / "boot", self._group, self.home, self.name],
                 env=environment,
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,

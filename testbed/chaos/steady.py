@@ -1,4 +1,4 @@
-"""Keeps a real cluster under one adverse condition, with the timing that it advises itself, and checks that nothing moves. See docs/internals/testing.md."""
+"""Keeps a real cluster under one adverse condition, and checks that nothing moves or, after overload, that it recovers. See docs/internals/testing.md."""
 
 import argparse
 import os
@@ -7,6 +7,7 @@ import time
 from contextlib import ExitStack
 
 import evidence
+import overload
 import watcher
 from cluster import PATIENCE, SERVICES, Cluster, running_cluster
 from network import Impairment
@@ -34,42 +35,56 @@ def adopt_advice(cluster: Cluster, minutes: float) -> str:
     return timing
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(prog="testbed/chaos/steady", description=__doc__)
-    parser.add_argument("condition", choices=("cpu", "lossy"), help="cpu: stress-ng on all nodes; lossy: 5 %% loss and 0 to 200 ms for each packet")
-    parser.add_argument("--minutes", type=float, default=30, help="with the advised timing; default: 30")
-    parser.add_argument("--measure", type=float, default=5, metavar="MINUTES", help="before the advice; default: 5")
-    add_build_option(parser)
-    options = parser.parse_args()
-    commit = commit_of(options.ark)
-    isolate()
-    work = evidence.new_directory()
-    print(f"logs: {work}", flush=True)
-    with evidence.kept_on_error(work), running_cluster(work, [options.ark.resolve()], size=3, seed=1) as cluster, ExitStack() as condition:
-        cluster.start()
-        cluster.insist("cluster set timing lease=10s")
-        if options.condition == "cpu":
+def stay(cluster: Cluster, condition: str, measure: float, minutes: float) -> tuple[bool, str]:
+    """Whether nothing has moved with the timing that the cluster advises itself, and the figures."""
+    with ExitStack() as impairments:
+        if condition == "cpu":
             for node in cluster.nodes:
                 node.burn_cpu()
         else:
             nodes = frozenset(node.address for node in cluster.nodes)
-            condition.enter_context(cluster.switch.impaired(Impairment(nodes, nodes, loss=0.05, jitter=0.2)))
-        timing = adopt_advice(cluster, options.measure)
+            impairments.enter_context(cluster.switch.impaired(Impairment(nodes, nodes, loss=0.05, jitter=0.2)))
+        timing = adopt_advice(cluster, measure)
         await_condition("all services to run", lambda: cluster.serving().keys() == set(SERVICES))
 
         began, begin = time.monotonic(), cluster.note("BEGIN with the advised timing")
-        time.sleep(60 * options.minutes)
+        time.sleep(60 * minutes)
         end, load, serving = cluster.note("END"), os.getloadavg()[1], cluster.serving()
-        if options.condition == "cpu" and not all(node.processes("stress-ng") for node in cluster.nodes):
+        if condition == "cpu" and not all(node.processes("stress-ng") for node in cluster.nodes):
             raise RuntimeError("stress-ng has ended early, so the run shows nothing")
         print_advice(cluster)
-        starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
-    lapses = [line for line in evidence.merge_logs(work) if begin <= line < end and evidence.RELEASE in line]
+    starts = [write for write in watcher.starts(cluster.journal()) if write.started > began]
+    lapses = [line for line in evidence.merge_logs(cluster.work) if begin <= line < end and evidence.RELEASE in line]
+    return not starts and not lapses and serving.keys() == set(SERVICES), f"{timing} starts={len(starts)} releases={len(lapses)} load={load:.1f}"
 
-    passed = not starts and not lapses and serving.keys() == set(SERVICES)
-    figures = f"minutes={options.minutes:g} commit={commit} {timing} starts={len(starts)} releases={len(lapses)} load={load:.1f}"
-    print("PASS" if passed else "FAIL", options.condition, figures)
-    return evidence.finish(work, passed=passed)
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="testbed/chaos/steady", description=__doc__)
+    conditions = "cpu: stress-ng on all nodes; lossy: 5 %% loss and 0 to 200 ms for each packet; overload: all nodes and busy loops on one core"
+    parser.add_argument("condition", choices=("cpu", "lossy", "overload"), help=conditions)
+    parser.add_argument("--minutes", type=float, help="with the advised timing, default: 30; or of overload, default: 5")
+    parser.add_argument("--measure", type=float, default=5, metavar="MINUTES", help="before the advice; default: 5")
+    parser.add_argument("--loops", type=int, default=32, help="of overload; default: 32")
+    parser.add_argument("--keep", action="store_true", help="keep the logs of a run that passes")
+    add_build_option(parser)
+    options = parser.parse_args()
+    is_overload = options.condition == "overload"
+    minutes = options.minutes or (5 if is_overload else 30)
+    commit = commit_of(options.ark)
+    isolate()
+    if is_overload:
+        overload.pin_to_one_core()
+    work = evidence.new_directory()
+    print(f"logs: {work}", flush=True)
+    with evidence.kept_on_error(work), running_cluster(work, [options.ark.resolve()], size=3, seed=1) as cluster:
+        for node in cluster.nodes:
+            node.launcher = overload.ORDINARY_PRIORITY if is_overload else ()
+        cluster.start()
+        cluster.insist("cluster set timing lease=10s")
+        passed, figures = overload.survive(cluster, minutes, options.loops) if is_overload else stay(cluster, options.condition, options.measure, minutes)
+
+    print("PASS" if passed else "FAIL", options.condition, f"minutes={minutes:g} commit={commit} {figures}")
+    return 0 if passed and options.keep else evidence.finish(work, passed=passed)
 
 
 if __name__ == "__main__":
