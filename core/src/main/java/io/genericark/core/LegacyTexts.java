@@ -16,6 +16,7 @@ public final class LegacyTexts {
             MessageCode.NODE_SUSPECTED,
             MessageCode.CUT_OFF,
             MessageCode.WRONG_FENCING_TARGET,
+            MessageCode.KIT_HOST_DOWN,
             MessageCode.DESTINATION_UNREACHED,
             MessageCode.STORE_UNUSABLE,
             MessageCode.STORE_UNUSABLE_WITHOUT_LEASE,
@@ -39,6 +40,7 @@ public final class LegacyTexts {
             case LAST_WILL -> "its process ended, and its guard has released everything";
             case CUT_OFF -> "none of the hosts in ark.tcp-remote answers";
             case WRONG_FENCING_TARGET -> "{} is never shut down, because its fencing settings name another machine";
+            case KIT_HOST_DOWN -> "the kit-host does not work";
             case DESTINATION_UNREACHED -> "alerts do not reach {}";
             case STORE_UNUSABLE -> "if a node fails now, the services stop";
             case STORE_UNUSABLE_WITHOUT_LEASE -> "the store gives this node no vote";

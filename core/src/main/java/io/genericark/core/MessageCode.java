@@ -14,6 +14,7 @@ public enum MessageCode {
 
     CUT_OFF("none of the hosts in ark.tcp-remote answers"),
     WRONG_FENCING_TARGET("{} is never shut down, because its fencing settings name another machine"),
+    KIT_HOST_DOWN("the kit-host does not work"),
     DESTINATION_UNREACHED("alerts do not reach {}"),
 
     STORE_UNUSABLE("if a node fails now, the services stop"),

@@ -114,6 +114,14 @@ public enum Safeguard {
     RESTORE_IS_CONFIRMED,
     /** A service that is silent on every node stays where it is. */
     SILENT_EVERYWHERE_STAYS,
+    /** Time in which a node stood still or got no CPU counts neither against a service nor against the kit-host. */
+    STALL_DOES_NOT_COUNT,
+    /** That holds for a limited time, so that a service that hangs on a busy node is recovered. */
+    STALL_EXCUSE_ENDS,
+    /** A kit-host that keeps ending is started less and less often, however long it lives. */
+    KIT_HOST_BACKS_OFF,
+    /** A node reports that its kit-host does not work, so that a failover prefers another node. */
+    KIT_HOST_FAILURE_IS_REPORTED,
     /** Automatic switchback does not undo what an operator has asked for. */
     OPERATOR_BEFORE_SWITCHBACK,
     /** A node that was sick counts as healthy only after its checks have passed for a while. */

@@ -1,6 +1,8 @@
 package io.genericark.scenario;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -197,6 +199,11 @@ final class CommandText {
             case "report-health" -> {
                 var n = living(w);
                 yield new Command.ReportHealth(n.node, n.incarnation, number(w), verdict(w));
+            }
+            case "report-kit-host" -> {
+                var n = living(w);
+                var down = Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), "", "");
+                yield new Command.ReportNode(n.node, n.incarnation, w.takes("down") ? List.of(down) : List.of());
             }
             case "report-preflight" -> {
                 var n = living(w);

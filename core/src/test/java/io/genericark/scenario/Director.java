@@ -58,6 +58,7 @@ final class Director {
             case "slow" -> stage.network.slow(w.nextMillis());
             case "kit" -> stage.kits.learn(w);
             case "guard", "kithost", "force", "let-go" -> breakPart(verb, w);
+            case "starve" -> starve(actor(w), w.nextMillis());
             case "release" -> release(w);
             case "drill" ->
                 stage.ask(new Command.StartDrill(
@@ -143,6 +144,14 @@ final class Director {
         }
         var kits = CommandText.kits(w);
         nodes.forEach(a -> a.machine.hasKits(kits));
+    }
+
+    /** Passes time in which the kit-host gets no CPU. */
+    private void starve(Actor actor, long millis) {
+        for (var passed = 0; passed < millis; passed += 500) {
+            stage.advance(500);
+            actor.tell(new NodeEvent.KitHostStarved(500_000_000));
+        }
     }
 
     /** {@code guard dies on a}, {@code kithost dies on a}, {@code force fails "..." on a}, {@code let-go fails ...}. */

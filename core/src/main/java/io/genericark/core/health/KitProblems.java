@@ -14,13 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Kits that would prevent a failover or are not as pushed, on joined nodes. */
+/** Kits that would prevent a failover or are not as pushed, on joined nodes. A node itself reports a kit-host that does not start. */
 public final class KitProblems {
     /** A node writes a pushed kit at once; if it takes longer than this, something is wrong. */
     private static final long WRITES_WITHIN_MILLIS = 10_000;
-
-    /** A node reports nothing about its kits until its kit-host is up. */
-    private static final long STARTS_WITHIN_MILLIS = 60_000;
 
     private KitProblems() {}
 
@@ -36,19 +33,14 @@ public final class KitProblems {
                                 node.id(),
                                 Message.of("{}: {}{}", node.id(), fit.text(), consequence(fit, tags)),
                                 remedy.apply(fit))));
-                var isStarting = state.kits().reported(node.id(), node.incarnation()) == null;
+                var isReported = state.kits().reported(node.id(), node.incarnation()) != null;
                 state.kits().pushed().values().stream()
-                        .filter(kit -> isWaitedFor(state, node.id(), kit))
-                        .filter(kit -> isOver(view, kit.atMillis(), WRITES_WITHIN_MILLIS))
-                        .filter(_ -> !isStarting || isOver(view, node.joinedAtMillis(), STARTS_WITHIN_MILLIS))
-                        .forEach(kit -> found.add(isStarting ? unreported(node.id(), kit) : unwritten(node.id(), kit)));
+                        .filter(kit -> isReported && isWaitedFor(state, node.id(), kit))
+                        .filter(kit -> !view.hasClock() || view.millisSince(kit.atMillis()) > WRITES_WITHIN_MILLIS)
+                        .forEach(kit -> found.add(unwritten(node.id(), kit)));
             }
         }
         return found;
-    }
-
-    private static boolean isOver(ClusterView view, long fromMillis, long millis) {
-        return !view.hasClock() || view.millisSince(fromMillis) > millis;
     }
 
     /** Each kit that does not fit, with the resources that use it. */
@@ -69,15 +61,6 @@ public final class KitProblems {
                         ? "; {} moves there only as a last resort"
                         : "; {} cannot run there",
                 Message.words(tags));
-    }
-
-    private static Problem unreported(NodeId node, PushedKit kit) {
-        return Problem.warning(
-                Kind.STATE,
-                "push " + node + " " + kit.name(),
-                node,
-                Message.of("{} has not reported kit {} yet, because its kit-host is not up", node, kit.name()),
-                Message.of("ark node show {}", node));
     }
 
     private static Problem unwritten(NodeId node, PushedKit kit) {

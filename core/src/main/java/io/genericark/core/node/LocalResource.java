@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param checkedNanos when an action last showed whether it is in service, or a process of it has exited
  * @param streak the quickChecks since the last healthy one
  * @param attempts restores with an unknown outcome, and recoveries, since the resource was last stable
+ * @param excusedNanos since when timeouts have not counted because the node stalled; {@link #NEVER} after a healthy check
  */
 public record LocalResource(
         LocalState state,
@@ -22,12 +23,13 @@ public record LocalResource(
         long checkedNanos,
         CheckStreak streak,
         int attempts,
-        LastDeepCheck deep) {
+        LastDeepCheck deep,
+        long excusedNanos) {
     /** Never checked, or not checked again. */
     public static final long NEVER = Long.MAX_VALUE;
 
     public static final LocalResource OUT =
-            new LocalResource(new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE);
+            new LocalResource(new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE, NEVER);
 
     public static LocalResource out(String reason) {
         return OUT.with(new LocalState.Out(reason));
@@ -39,8 +41,17 @@ public record LocalResource(
         CANCELLING
     }
 
-    /** An action that was started and has not answered. */
-    public record Running(long actionId, Action action, long deadlineNanos, Pending pending) {}
+    /**
+     * An action that was started and has not answered.
+     *
+     * @param stalledNanos how much of its time the node stood still or got no CPU
+     */
+    public record Running(
+            long actionId, Action action, long startedNanos, long deadlineNanos, long stalledNanos, Pending pending) {
+        private Running with(long stalled, Pending next) {
+            return new Running(actionId, action, startedNanos, deadlineNanos, stalled, next);
+        }
+    }
 
     /** True when nothing of it can run here: it is not in service, nothing of it was left by a failure, and no action is running. */
     public boolean isOut() {
@@ -91,14 +102,20 @@ public record LocalResource(
         };
     }
 
-    public LocalResource starting(long actionId, Action action, long deadlineNanos) {
-        return with(new Running(actionId, action, deadlineNanos, Pending.WORKING));
+    public LocalResource starting(long actionId, Action action, long now, long deadlineNanos) {
+        return with(new Running(actionId, action, now, deadlineNanos, 0, Pending.WORKING));
     }
 
     public LocalResource cancelling() {
+        return running == null ? this : with(running.with(running.stalledNanos, Pending.CANCELLING));
+    }
+
+    /** The running action has lost this much more time, but not more than it has had. */
+    public LocalResource stalled(long nanos, long now) {
         return running == null
                 ? this
-                : with(new Running(running.actionId, running.action, running.deadlineNanos, Pending.CANCELLING));
+                : with(running.with(
+                        Math.min(running.stalledNanos + nanos, now - running.startedNanos), running.pending));
     }
 
     public LocalResource idle() {
@@ -106,7 +123,7 @@ public record LocalResource(
     }
 
     private LocalResource with(@Nullable Running next) {
-        return new LocalResource(state, next, checkedNanos, streak, attempts, deep);
+        return new LocalResource(state, next, checkedNanos, streak, attempts, deep, excusedNanos);
     }
 
     /** In another state, with no action running. */
@@ -116,11 +133,11 @@ public record LocalResource(
 
     /** In another state after a check that was not healthy. */
     public LocalResource with(LocalState next, CheckStreak checks) {
-        return new LocalResource(next, null, checkedNanos, checks, attempts, deep);
+        return new LocalResource(next, null, checkedNanos, checks, attempts, deep, excusedNanos);
     }
 
     public LocalResource with(LastDeepCheck next) {
-        return new LocalResource(state, running, checkedNanos, streak, attempts, next);
+        return new LocalResource(state, running, checkedNanos, streak, attempts, next, excusedNanos);
     }
 
     public LocalResource in(long now, long nextCheck, String warning) {
@@ -131,7 +148,7 @@ public record LocalResource(
             long now, long nextCheck, Message warning, LocalState.@Nullable Drift drift, CheckStreak checks) {
         var since = state instanceof LocalState.In in ? in.sinceNanos() : now;
         return new LocalResource(
-                new LocalState.In(since, nextCheck, warning, drift), null, now, checks, attempts, deep);
+                new LocalState.In(since, nextCheck, warning, drift), null, now, checks, attempts, deep, excusedNanos);
     }
 
     private LocalState.@Nullable Drift drift() {
@@ -158,7 +175,7 @@ public record LocalResource(
     public LocalResource withCheckDue(long now) {
         if (state instanceof LocalState.In in && in.nextCheckNanos() != NEVER && streak.equals(CheckStreak.NONE)) {
             var due = new LocalState.In(in.sinceNanos(), now, in.warning(), in.drift());
-            return new LocalResource(due, running, now, streak, attempts, deep);
+            return new LocalResource(due, running, now, streak, attempts, deep, excusedNanos);
         }
         return this;
     }
@@ -171,7 +188,7 @@ public record LocalResource(
 
     /** In service as before; the pending recover was started. */
     public LocalResource repairing(LocalState.In in) {
-        return new LocalResource(in.repairing(), running, checkedNanos, streak, attempts, deep);
+        return new LocalResource(in.repairing(), running, checkedNanos, streak, attempts, deep, excusedNanos);
     }
 
     /** In service with the same drift as before a recover. */
@@ -218,6 +235,10 @@ public record LocalResource(
     }
 
     public LocalResource withAttempts(int next) {
-        return new LocalResource(state, running, checkedNanos, streak, next, deep);
+        return new LocalResource(state, running, checkedNanos, streak, next, deep, excusedNanos);
+    }
+
+    public LocalResource excusedSince(long nanos) {
+        return new LocalResource(state, running, checkedNanos, streak, attempts, deep, nanos);
     }
 }

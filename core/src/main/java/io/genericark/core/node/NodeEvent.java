@@ -78,6 +78,9 @@ public sealed interface NodeEvent {
     /** The kit-host ended; what its running actions did is unknown. */
     record KitHostDied(String reason) implements NodeEvent {}
 
+    /** The kit-host has waited this long for a CPU since the last such event. */
+    record KitHostStarved(long nanos) implements NodeEvent {}
+
     /**
      * The answer to the {@link Effect.Release} with this number. All earlier ones are finished as well.
      *

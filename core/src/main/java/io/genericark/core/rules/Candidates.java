@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the node for a hierarchy. Nodes that can take it are ordered: unsuspected before suspected, the same kits before
- * different ones, healthy before recovering before sick, those without a hierarchy that it avoids first,
+ * unknown and different ones and before a kit-host that does not work, healthy before recovering before sick, those without a hierarchy that it avoids first,
  * then by the priority of the first root, then by name.
  */
 public final class Candidates {

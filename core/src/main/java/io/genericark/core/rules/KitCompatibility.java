@@ -1,6 +1,7 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.KitInService;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a node has the kits of a hierarchy, as far as it has reported them.
  *
- * @param kit the kit that fits least; empty when all fit
+ * @param kit the kit that fits least; empty when all fit, or the problem is the kit-host
  * @param problem what is wrong with it
  * @param push how to fix it when the kit is a script
  * @param install how to fix it when the kit is in a jar; empty when it is a script
@@ -32,21 +33,46 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
 
     /** From the best to the worst. */
     public enum Fit {
-        /** It has the same kit, or one that may differ, or has not reported its kits yet: unknown is not missing. */
+        /** It has the same kit, or one that may differ, or has not reported its kits since its restart: unknown is not missing. */
         FITS,
+        /** It has never reported its kits. */
+        UNKNOWN,
         /** It has another kit than the resource was last in service with: a last resort. */
         DIFFERS,
+        /** Its kit-host does not work at present: the very last resort. */
+        DOWN,
         /** It has another kit, and the policy of the resource refuses that; or it has another operating system. */
         REFUSED,
         MISSING
     }
 
-    /** How well the kits of this node fit the hierarchy. */
+    /** How well the kits of this node fit the hierarchy, and whether it can run them. */
     public static KitCompatibility of(ClusterState state, Hierarchy hierarchy, NodeId node) {
         return hierarchy.members().stream()
-                .map(tag -> of(state, tag, node))
+                .flatMap(tag -> Stream.of(of(state, tag, node), ofKitHost(state, tag, node)))
                 .max(Comparator.comparing(KitCompatibility::fit))
                 .orElse(FITS);
+    }
+
+    /** In a new cluster the nodes report one after another, so a missing report counts only once the resource has run on a node with one. */
+    private static KitCompatibility ofKitHost(ClusterState state, Tag tag, NodeId id) {
+        var node = state.nodes().get(id);
+        if (node == null || !state.has(Feature.KIT_HOST_READINESS)) {
+            return FITS;
+        }
+        if (node.problems().stream().anyMatch(problem -> problem.title().is(MessageCode.KIT_HOST_DOWN))) {
+            return unready(Fit.DOWN, Message.of("its kit-host does not work"), id);
+        }
+        var reports = state.kits().onNodes();
+        var last = state.lastOwners().get(tag);
+        return !reports.containsKey(id) && last != null && reports.containsKey(last.node())
+                ? unready(Fit.UNKNOWN, Message.of("it has not reported its kits yet"), id)
+                : FITS;
+    }
+
+    private static KitCompatibility unready(Fit fit, Message problem, NodeId id) {
+        var show = Message.of("ark node show {}", id);
+        return new KitCompatibility(fit, "", problem, show, show);
     }
 
     /** How well the kit of this node fits the resource. */

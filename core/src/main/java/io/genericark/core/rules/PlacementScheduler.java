@@ -251,7 +251,7 @@ public final class PlacementScheduler {
 
     private static void warnOfKits(ClusterTransaction tx, Hierarchy hierarchy, NodeId target) {
         var kits = KitCompatibility.of(tx.state(), hierarchy, target);
-        if (kits.fit() != KitCompatibility.Fit.FITS) {
+        if (kits.fit() == KitCompatibility.Fit.DIFFERS || kits.isObstacle()) {
             tx.warning(
                     hierarchy.name(),
                     "{} moves to {} although {}: no node with the same kit can take it. Next: ark kit list --nodes",

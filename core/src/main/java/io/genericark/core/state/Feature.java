@@ -87,6 +87,9 @@ public enum Feature {
 
     /** A primary reports what its standbys have applied. */
     REPLAY_POSITIONS(7),
+
+    /** A node whose kit-host does not work, or has never reported its kits, is not known to fit. */
+    KIT_HOST_READINESS(7),
     ;
 
     private final int level;

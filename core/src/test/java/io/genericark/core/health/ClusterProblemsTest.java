@@ -159,8 +159,7 @@ class ClusterProblemsTest {
         var file = new PushedFile("svc.js", PushedFile.Mode.PLAIN, "ZXhwb3J0");
         apply(new Command.PushKit("svc", A, new TreeSet<>(List.of(B)), List.of(file)));
 
-        assertThat(problemsAt(30_000)).isEmpty();
-        assertThat(problemsAt(90_000)).singleElement().asString().contains("its kit-host is not up");
+        assertThat(problemsAt(90_000)).isEmpty();
 
         apply(new Command.ReportKits(B, 1, new KitReport(new TreeMap<>(), new TreeMap<>())));
         assertThat(problemsAt(30_000)).singleElement().asString().contains("b has not written kit svc");

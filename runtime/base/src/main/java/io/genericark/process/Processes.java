@@ -67,6 +67,9 @@ public interface Processes {
     /** See {@link ProcessTable#read}. */
     Optional<ProcessTable.Entry> read(long pid);
 
+    /** For each thread of a process, the nanoseconds that it has waited for a CPU; empty where the system does not tell. See {@link CpuWaits}. */
+    Map<String, Long> cpuWaits(long pid);
+
     <K> ProcessExits<K> exits() throws IOException;
 
     /** Paths to the files of a directory to which processes with this mark may still write their output. */

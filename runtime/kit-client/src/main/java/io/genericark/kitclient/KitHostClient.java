@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -28,6 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +57,8 @@ public final class KitHostClient implements KitHost {
     private final Map<Long, ActionRequest> running = new ConcurrentSkipListMap<>();
     private final AtomicReference<@Nullable String> deathCause = new AtomicReference<>();
     private final Object saying = new Object();
+    private volatile boolean hasStarted;
+    private volatile String firstLogLine = "";
     private boolean dead; // under saying
 
     private KitHostClient(KitHostLaunch launch, KitHostListener listener) {
@@ -102,14 +106,19 @@ public final class KitHostClient implements KitHost {
             return;
         }
         Thread writer = thread("write", () -> write(process));
-        thread("log", () -> passOnLog(process));
+        Thread log = thread("log", () -> passOnLog(process));
         Thread reader = thread("read", () -> read(process));
-        thread("watch", () -> watch(process, reader, writer));
+        thread("watch", () -> watch(process, reader, writer, log));
     }
 
     /** The process, for the guard and for display; waits until it exists. */
     public long pid() {
         return started.join().pid();
+    }
+
+    /** The same without waiting; empty while there is no process. */
+    public OptionalLong pidIfStarted() {
+        return started.state() == Future.State.SUCCESS ? OptionalLong.of(pid()) : OptionalLong.empty();
     }
 
     @Override
@@ -215,7 +224,10 @@ public final class KitHostClient implements KitHost {
 
     private void hear(FromHost message) {
         switch (message) {
-            case FromHost.Started _ -> listener.onStarted();
+            case FromHost.Started _ -> {
+                hasStarted = true;
+                listener.onStarted();
+            }
             case FromHost.Ready ready -> listener.onReady(ready);
             case FromHost.Described described -> listener.onDescribed(described);
             case FromHost.Finished finished -> {
@@ -227,18 +239,19 @@ public final class KitHostClient implements KitHost {
     }
 
     /** Waits for the end of the process, not of the pipe, which a child of a kit might keep open. */
-    private void watch(Process process, Thread reader, Thread writer) {
+    private void watch(Process process, Thread reader, Thread writer, Thread log) {
         process.onExit().join();
         writer.interrupt();
         try {
             reader.join(LAST_WORDS);
+            log.join(hasStarted ? Duration.ZERO : LAST_WORDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         String doing = endActions();
         String cause = deathCause.get();
         String reason = cause == null ? HostExit.describe(process.exitValue()) : cause;
-        died(reason + doing);
+        died(reason + (hasStarted || firstLogLine.isEmpty() ? doing : ": " + firstLogLine));
     }
 
     private void died(String how) {
@@ -289,6 +302,7 @@ public final class KitHostClient implements KitHost {
             long second = 0;
             int count = 0;
             for (String line = lines.next(); line != null; line = lines.next()) {
+                firstLogLine = firstLogLine.isEmpty() ? line : firstLogLine;
                 long now = Duration.ofNanos(System.nanoTime()).toSeconds();
                 count = now == second ? count + 1 : 0;
                 second = now;

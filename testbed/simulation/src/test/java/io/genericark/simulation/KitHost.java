@@ -58,6 +58,12 @@ final class KitHost {
                     ActionResult.of(Outcome.POSTPONED, "not loaded"));
             return;
         }
+        var overloaded = world.overloads.answer(machine, order);
+        if (overloaded != null) {
+            world.disturbances.kit(machine);
+            answer(order, overloaded.afterNanos(), overloaded.result());
+            return;
+        }
         var startsIt = order.action() == Action.RESTORE || order.action() == Action.RECOVER;
         if (startsIt && !machine.acting.has(order.tag())) {
             machine.acting.set(order.tag(), RunningResources.Condition.PARTLY);

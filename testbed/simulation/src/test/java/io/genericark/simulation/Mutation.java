@@ -49,11 +49,13 @@ final class Mutation {
             var world = new World(Plan.of(seed), kept, trace);
             world.health.occurs = false;
             world.driller.occur = false;
+            world.overloads.only(removed);
             return world;
         }
         if (!StoreMutation.isAbout(removed)) {
             var world = new World(plan(removed, seed), kept, trace);
             world.fencing = OF_FENCING.contains(removed) ? FencingMode.BEFORE : null;
+            world.overloads.only(removed);
             world.loadsKitsSlowly = removed == Safeguard.POSTPONED_REMOVE_IS_REPEATED;
             if (removed == Safeguard.FENCE_ONLY_RIGHT_TARGET) {
                 WrongFencingTarget.addTo(world);
@@ -89,6 +91,7 @@ final class Mutation {
         world.replicated = false;
         world.health.occurs = false;
         world.clockSteps.none();
+        world.overloads.only(removed);
         world.silent.none(); // it may take longer to settle than a run lasts
         if (removed == Safeguard.VOTE_RESTS_WITH_MEMBER) {
             StoreMutation.loseUnnoticed(world);
@@ -212,6 +215,8 @@ final class Mutation {
             case ENDLESS_LEASE_FOR_SOLE_VOTER -> plan.small(3, Timing.DEFAULT).only(Map.of(CRASH, 1), 2_000);
             case RESTORE_IS_CONFIRMED ->
                 plan.small(3, plan.timing()).only(Map.of(KILL_NODE, 1), 3_000).troubled(300_000);
+            case STALL_DOES_NOT_COUNT, STALL_EXCUSE_ENDS, KIT_HOST_BACKS_OFF, KIT_HOST_FAILURE_IS_REPORTED ->
+                plan.small(3, Timing.DEFAULT).only(Map.of(), 5_000).troubled(0);
             case SILENT_EVERYWHERE_STAYS -> plan.small(3, Timing.DEFAULT).only(Map.of(), 2_000);
             case WILL_AFTER_RELEASE -> plan.small(3, plan.timing()).only(Map.of(KILL_NODE, 1), 3_000);
             case WILL_NAMES_INCARNATION ->

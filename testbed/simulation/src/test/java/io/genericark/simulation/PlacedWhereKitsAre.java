@@ -1,5 +1,6 @@
 package io.genericark.simulation;
 
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.KitVersion;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Unless an operator asks for a certain node, a hierarchy never moves to a node that has reported one of its kits as
  * missing, or another operating system than that of its last owner. It moves to a node whose kit differs from the one that the resource was last in service with only when no other
- * node, suspected by none, has the same kit.
+ * node, suspected by none and with a working kit-host, has the same kit.
  */
 final class PlacedWhereKitsAre implements Invariant {
     /** How the kits of a node compare with those that the hierarchy needs. */
@@ -90,6 +91,7 @@ final class PlacedWhereKitsAre implements Invariant {
             for (var other : after.nodes().values()) {
                 if (SettledCheck.mayGetResources(other)
                         && other.suspectedBy().isEmpty()
+                        && other.problems().stream().noneMatch(p -> p.title().is(MessageCode.KIT_HOST_DOWN))
                         && !isOtherSystem(after, other.id(), target)
                         && !placement.failedOn().containsKey(other.id())
                         && isExtended(after, hierarchy, other.id())

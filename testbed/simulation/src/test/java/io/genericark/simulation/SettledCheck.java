@@ -27,6 +27,9 @@ final class SettledCheck {
         if (!world.log.isQuiet()) {
             return "commands of before are still on their way into the log";
         }
+        if (!world.overloads.areOver()) {
+            return "a kit-host is still reported as not working";
+        }
         if (world.shutdowns > 0) {
             return "a machine is being shut down";
         }

@@ -58,6 +58,7 @@ final class World {
     final HealthChanger health;
     final Disturbances disturbances = new Disturbances(this);
     final SilentResource silent;
+    final Overloads overloads;
 
     /** Whether lost machines are shut down, and when. */
     @Nullable
@@ -140,6 +141,7 @@ final class World {
         hungDisks = new HungDisks(this);
         health = new HealthChanger(this);
         silent = new SilentResource(this);
+        overloads = new Overloads(this);
         fencing = PowerSwitch.mode(plan.seed());
         wills = new Chance(plan.seed() ^ Plan.WILLS).happens(0.6);
         backlogs = new Chance(plan.seed() ^ Plan.BACKLOGS).happens(0.5);
@@ -172,6 +174,7 @@ final class World {
         disks.start();
         hungDisks.start();
         health.start();
+        overloads.start();
         new ExitingProcesses(this).start();
         RepairRequests.schedule(this);
         FormatUpgrade.schedule(this);
@@ -191,7 +194,9 @@ final class World {
             return;
         }
         driller.playOneMore();
-        if (isCombined()) {
+        if (overloads.last) {
+            LastingOverload.play(this);
+        } else if (isCombined()) {
             OkSurvivesAnyLoss.play(this);
         } else {
             LastingCut.play(this);

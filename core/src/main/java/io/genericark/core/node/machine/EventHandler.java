@@ -21,6 +21,7 @@ import io.genericark.core.node.resources.ActionOutcomes;
 import io.genericark.core.node.resources.DrillEvents;
 import io.genericark.core.node.resources.ResourceReconciler;
 import io.genericark.core.node.resources.ResourceRemoval;
+import io.genericark.core.node.resources.Stalls;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Scope;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class EventHandler {
             case NodeEvent.CheckFailedForDrill e -> DrillEvents.failCheck(step, e);
             case NodeEvent.DrillFaultEnded e -> DrillEvents.forgetRecoveries(step, e);
             case NodeEvent.KitHostDied e -> ActionOutcomes.kitHostDied(step, e.reason());
+            case NodeEvent.KitHostStarved e -> Stalls.add(step, e.nanos());
             case NodeEvent.ForceRemoveFinished e -> ResourceRemoval.forced(step, e);
             case NodeEvent.ReleaseFinished e -> releaseFinished(step, e);
             case NodeEvent.GuardDied e -> guardDied(step, e.reason());

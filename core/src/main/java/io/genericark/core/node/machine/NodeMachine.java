@@ -11,6 +11,7 @@ import io.genericark.core.node.StepResult;
 import io.genericark.core.node.lease.FailureDetector;
 import io.genericark.core.node.lease.StoreLease;
 import io.genericark.core.node.resources.ResourceReconciler;
+import io.genericark.core.node.resources.Stalls;
 import io.genericark.core.placement.Countdown;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.state.Scope;
@@ -43,6 +44,7 @@ public final class NodeMachine {
     public static StepResult step(NodeView view, NodeEvent event, long now, Pass pass) {
         var nodeStep = new NodeStep(view, now);
         nodeStep.changed = pass == Pass.FULL ? Scope.ALL : Scope.NONE;
+        Stalls.notice(nodeStep);
         SoleVoter.renew(nodeStep);
         NodeLifecycle.loseWhereDue(nodeStep);
         EventHandler.absorb(nodeStep, event);

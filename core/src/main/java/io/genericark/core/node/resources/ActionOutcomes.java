@@ -35,7 +35,7 @@ import java.util.TreeMap;
  * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows Forced in {@link ResourceRemoval}. After a quickCheck with the outcome DRIFTED the resource is In
  * with a warning, and a recover follows. After a restore or recover with the outcome NOT_STARTED it has failed, and no remove follows.
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
- * deadline has TIMED_OUT. An action that is POSTPONED leaves the state as it is.
+ * deadline has TIMED_OUT. An action that is POSTPONED leaves the state as it is. A timeout may be excused by {@link Stalls}.
  */
 public final class ActionOutcomes {
     private ActionOutcomes() {}
@@ -53,7 +53,10 @@ public final class ActionOutcomes {
             var running = local.running();
             var resource = step.cluster.resources().get(tag);
             if (running != null && running.actionId() == answer.actionId() && resource != null) {
-                step.locals.put(tag, after(step, resource, local, running.action(), answer.result()));
+                var result = answer.result();
+                var next = Stalls.excuse(step, resource, local, result)
+                        .orElseGet(() -> after(step, resource, local, running.action(), result));
+                step.locals.put(tag, Stalls.answered(next, running.action(), result));
             }
         });
     }

@@ -102,7 +102,7 @@ public final class ResourceReconciler {
     }
 
     private static void supervise(NodeStep step, Tag tag, LocalResource.Running running, boolean wanted) {
-        if (step.hasReached(running.deadlineNanos() + GRACE_NANOS)) {
+        if (step.hasReached(Stalls.deadlineNanos(running) + GRACE_NANOS)) {
             var why = "the kit-host did not end " + running.action().word() + " of " + tag + " at its deadline";
             step.emit(new Effect.ReplaceKitHost(why));
             var result = ActionResult.of(ActionResult.Outcome.TIMED_OUT, why);
@@ -245,7 +245,7 @@ public final class ResourceReconciler {
         var id = ++step.lastActionId;
         var timeoutMillis = resource.policy().timeoutMillis(action);
         step.locals.put(
-                resource.tag(), step.local(resource.tag()).starting(id, action, step.now + timeoutMillis * 1_000_000));
+                resource.tag(), step.local(resource.tag()).starting(id, action, step.now, step.now + timeoutMillis * 1_000_000));
         step.emit(new Effect.StartAction(new ActionOrder(
                 id,
                 resource.tag(),

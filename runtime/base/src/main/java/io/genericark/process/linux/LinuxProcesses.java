@@ -12,8 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -151,6 +153,24 @@ final class LinuxProcesses implements Processes {
     @Override
     public <K> ProcessExits<K> exits() throws IOException {
         return new PidDescriptors<>();
+    }
+
+    /** The second field of {@code schedstat}. Source: Documentation/scheduler/sched-stats.rst of the kernel. */
+    @Override
+    public Map<String, Long> cpuWaits(long pid) {
+        Path tasks = Path.of("/proc", Long.toString(pid), "task");
+        Map<String, Long> waits = new HashMap<>();
+        for (String thread : Objects.requireNonNullElse(tasks.toFile().list(), new String[0])) {
+            try {
+                waits.put(
+                        thread,
+                        Long.valueOf(Files.readString(tasks.resolve(thread, "schedstat"))
+                                .split(" ", -1)[1]));
+            } catch (IOException _) {
+                // the thread has ended, or the kernel keeps no such statistics
+            }
+        }
+        return waits;
     }
 
     /** A link in {@code /proc} leads to the file even when it was renamed or deleted. */

@@ -179,6 +179,11 @@ final class WindowsProcesses implements Processes {
         return new WaitedExits<>();
     }
 
+    @Override
+    public Map<String, Long> cpuWaits(long pid) {
+        return Map.of();
+    }
+
     /** All of them: Windows does not tell which are open. */
     @Override
     public List<Path> openOutputs(Path directory, ProcessMarker mark) {

@@ -9,6 +9,7 @@ import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.ToHost;
 import io.genericark.kithost.adapter.Adapters;
 import io.genericark.process.Boottime;
+import io.genericark.process.CpuWaits;
 import io.genericark.release.CallsInFlight;
 import io.genericark.release.ReleaseCommand;
 import java.io.IOException;
@@ -41,6 +42,10 @@ public final class Host {
     private static final Duration GRACE = Duration.ofSeconds(4);
 
     private static final String PREPARATIONS = " prepareMove";
+
+    private static final Duration NOTABLE_WAIT = Duration.ofMillis(500);
+
+    private final CpuWaits cpuWaits = new CpuWaits(ProcessHandle.current().pid());
 
     private final HostSettings settings;
     private final String hostId;
@@ -258,13 +263,22 @@ public final class Host {
     private void stop(ActionRun run, Outcome cause, boolean running) {
         run.stop(cause);
         if (running) {
-            var _ = clock.schedule(() -> giveUpWhenStill(run), GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            giveUpAfter(run, GRACE);
         }
     }
 
-    private void giveUpWhenStill(ActionRun run) {
+    private void giveUpAfter(ActionRun run, Duration grace) {
+        long waited = cpuWaits.totalNanos();
+        var _ = clock.schedule(() -> giveUpWhenStill(run, waited), grace.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Time without a CPU is made up for: a new kit-host would get no more of it. */
+    private void giveUpWhenStill(ActionRun run, long waitedBefore) {
+        Duration lost = Duration.ofNanos(cpuWaits.totalNanos() - waitedBefore);
         if (isThere(run) && canWait(run)) {
-            var _ = clock.schedule(() -> giveUpWhenStill(run), GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            giveUpAfter(run, GRACE);
+        } else if (isThere(run) && lost.compareTo(NOTABLE_WAIT) >= 0) {
+            giveUpAfter(run, lost);
         } else if (isThere(run)) {
             out.accept(run.abandoned());
             exit.accept(HostExit.STUCK_ACTION);

@@ -34,6 +34,8 @@ public record ExecutionWiring(NodeExecutor executor, KitReporter kitReporter) {
         node.replicatedState().onState(state -> follow(node.settings(), executor, last.getAndSet(state), state));
         node.problems().ask(notices::problems);
         node.problems().ask(executor::problems);
+        node.problems().ask(() -> executor.kitHosts().problems(node.self()));
+        node.every(StarvationMonitor.TICK, "starvation", new StarvationMonitor(executor.kitHosts())::tick);
         node.problems()
                 .ask(() -> executor.kitHosts()
                         .doubts()

@@ -1,7 +1,10 @@
 package io.genericark.node.execution;
 
 import io.genericark.api.ActionTimeouts;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.kit.KitHostRestarts;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.FencingOrder;
@@ -22,6 +25,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,14 +39,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The running kit-host, its pending requests, and the standby that will replace it. A kit-host that ends by itself is replaced.
+ * The running kit-host, its pending requests, and the standby that will replace it. A kit-host that ends is replaced, after the pause that
+ * {@link KitHostRestarts} decides.
  *
  * <p>An action is sent to the kit-host only while the guard has confirmed a running lease: otherwise a node that is stopped at that moment
- * would leave something behind that nothing ends. Checks also wait until the kit-host has started, and briefly for its kits: they have short
- * timeouts, and a kit-host that starts slowly on a busy machine would be considered stuck and restarted forever. Thread-safe; nothing blocks.
+ * would leave something behind that nothing ends. It also waits until the kit-host has started, and a check briefly for its kits: a kit-host that
+ * starts slowly on a busy machine would be considered stuck and restarted forever. Thread-safe; nothing blocks.
  */
 public final class KitHosts implements FencingAttempts.Host {
-    private static final String STARTING = "starting";
     private static final Logger LOG = LoggerFactory.getLogger(KitHosts.class);
 
     private static final long LONGEST_START_NANOS = 180_000_000_000L;
@@ -65,15 +69,17 @@ public final class KitHosts implements FencingAttempts.Host {
     private @Nullable StandbyKitHost successor;
     private volatile FromHost.Ready kits = FromHost.Ready.NOTHING;
     private String state = "not started";
+    private boolean isWanted;
+    private boolean isUrgent;
     private boolean hasStarted;
     private boolean isReady;
     private boolean isHandOverPlanned;
     private long startedAt;
     private long leaseUntil;
     private long longestCallMillis;
-    private long generation;
+    private long plannedStartNanos;
     private final Postponements postponements = new Postponements();
-    private final RestartPauses pauses = new RestartPauses();
+    private final KitHostRestarts restarts = new KitHostRestarts(Safeguard.ALL);
     private final CheckDoubts doubts = new CheckDoubts(order -> inspect(
             order.tag().value(),
             order.id(),
@@ -126,7 +132,22 @@ public final class KitHosts implements FencingAttempts.Host {
 
     /** True while a kit-host starts, as after a release of everything: a restore would have to wait for it. */
     public synchronized boolean isStarting() {
-        return state.equals(STARTING);
+        return isWanted && !isReady && !restarts.doesNotStart();
+    }
+
+    synchronized List<Diagnostic> problems(NodeId self) {
+        return restarts.problem(self, Boottime.nanos()).stream().toList();
+    }
+
+    /** The kit-host's process while it starts or has a request. */
+    synchronized OptionalLong busyProcess() {
+        return kitHost == null || (isReady && pending.isAtNothing()) ? OptionalLong.empty() : kitHost.pidIfStarted();
+    }
+
+    /** The kit-host has just waited this long for a CPU, which counts neither against its start nor against its actions. */
+    synchronized void starved(long nanos) {
+        startedAt += nanos;
+        events.accept(new NodeEvent.KitHostStarved(nanos));
     }
 
     /** See {@link KitHostClient#serviceProcesses}; empty without a kit-host. Blocks for a moment, and holds no lock meanwhile. */
@@ -201,14 +222,17 @@ public final class KitHosts implements FencingAttempts.Host {
 
     synchronized void start(ActionOrder order) {
         pending.add(order, Boottime.nanos());
+        if (kitHost == null && pending.hasChanges()) {
+            hurry();
+        }
         handOver();
     }
 
     private void handOver() {
         var now = Boottime.nanos();
-        pending.takeOverdue(now).forEach(this::neverBegan);
+        pending.take(waiting -> waiting.isOverdue(now)).forEach(this::neverBegan);
         endWhatDoesNotStart(now);
-        if (kitHost == null || leaseUntil <= now || armedUntil.getAsLong() <= now) {
+        if (kitHost == null || !hasStarted || leaseUntil <= now || armedUntil.getAsLong() <= now) {
             return;
         }
         for (var waiting : pending.waiting()) {
@@ -260,7 +284,7 @@ public final class KitHosts implements FencingAttempts.Host {
     /** A check that has waited a while goes ahead, and the kit-host then loads its kit before the others. */
     private boolean isHeldUp(PendingRequests.Waiting waiting, long now) {
         var order = waiting.order();
-        var goesAhead = hasStarted && waiting.millis(now) >= Math.min(FREE_WAIT_MILLIS, order.timeoutMillis() / 2);
+        var goesAhead = waiting.millis(now) >= Math.min(FREE_WAIT_MILLIS, order.timeoutMillis() / 2);
         return order.action() == Action.QUICK_CHECK
                 && (!(isLoaded(order.kit()) || goesAhead)
                         || (successor != null && successor.holdsUpChecks(pending, now)));
@@ -300,6 +324,7 @@ public final class KitHosts implements FencingAttempts.Host {
     /** Like every action that changes something, it begins only while the guard has confirmed a running lease. */
     @Override
     public synchronized long fence(FencingOrder order, CompletableFuture<FromHost.Finished> answer) {
+        hurry();
         if (kitHost == null || armedUntil.getAsLong() <= Boottime.nanos()) {
             answer.completeExceptionally(new IOException("this node has no lease yet; the kit-host is " + state));
             return 0;
@@ -332,6 +357,9 @@ public final class KitHosts implements FencingAttempts.Host {
             long epoch,
             long timeoutMillis,
             CompletableFuture<FromHost.Finished> answer) {
+        if (action == KitAction.POSITION) { // an election waits for it
+            hurry();
+        }
         if (kitHost == null || !isLoaded(resource.kit()) || armedUntil.getAsLong() <= Boottime.nanos()) {
             answer.completeExceptionally(new IOException("this node has no lease yet; the kit-host is " + state));
             return 0;
@@ -375,13 +403,16 @@ public final class KitHosts implements FencingAttempts.Host {
     /** Stops the kit-host and drops its pending requests; nothing starts before {@link #start()}. Repeatable. */
     synchronized void end() {
         leaseUntil = 0;
-        generation++;
+        isWanted = false;
+        isUrgent = false;
         pending.forgetOrders();
         pending.hostEnded("the kit-host was stopped");
         endSuccessor("this node released everything");
         if (kitHost != null) {
             kitHost.end();
             kitHost = null;
+            isReady = false;
+            restarts.stopped(Boottime.nanos());
             state = "ended";
         }
     }
@@ -480,14 +511,43 @@ public final class KitHosts implements FencingAttempts.Host {
 
     // ---- the processes --------------------------------------------------------------------------------------------
 
-    /** Starts a kit-host if none is running. */
+    /** Starts a kit-host if none is running, at once or after a pause. */
     synchronized void start() {
-        if (kitHost != null) {
+        isWanted = true;
+        restarts.wanted(Boottime.nanos());
+        startWhenDue();
+    }
+
+    /** A takeover or a release needs a kit-host. */
+    private void hurry() {
+        isUrgent = kitHost == null;
+        startWhenDue();
+    }
+
+    private synchronized void startWhenDue() {
+        if (!isWanted || kitHost != null) {
             return;
         }
-        state = STARTING;
+        var due = isUrgent ? restarts.nextUrgentStartNanos() : restarts.nextStartNanos();
+        var pause = due - Boottime.nanos();
+        if (pause <= 0) {
+            startNow();
+        } else if (due != plannedStartNanos) {
+            plannedStartNanos = due;
+            state = "restarting after a pause of " + Math.ceilDiv(pause, 1_000_000) + " ms";
+            CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                    .execute(this::startAsPlanned);
+        }
+    }
+
+    private synchronized void startAsPlanned() {
+        plannedStartNanos = 0;
+        startWhenDue();
+    }
+
+    private void startNow() {
+        state = "starting";
         hasStarted = false;
-        isReady = false;
         startedAt = Boottime.nanos();
         var listener = new Listener();
         var started = launch(listener);
@@ -517,6 +577,7 @@ public final class KitHosts implements FencingAttempts.Host {
     private void use(FromHost.Ready ready) {
         hasStarted = true;
         isReady = true;
+        restarts.ready(Boottime.nanos());
         kits = ready;
         state = "running, " + ready.kits().size() + " kits";
         ready.refused().forEach(r -> LOG.warn("kit refused: {}: {}", r.file(), r.reason()));
@@ -555,32 +616,23 @@ public final class KitHosts implements FencingAttempts.Host {
         if (which != kitHost) {
             return;
         }
+        var hadOrders = hasStarted;
+        isUrgent = pending.hasChanges();
         pending.hostEnded(reason);
         LOG.error("{}", reason);
         kitHost = null;
-        state = "ended: " + reason;
+        isReady = false;
+        restarts.failed(KitDiagnostics.cut(reason), Boottime.nanos());
         takeOver();
-        if (kitHost == null) {
-            startAfter(pauses.after(Boottime.nanos() - startedAt));
+        if (restarts.doesNotStart()) { // another node may be able to
+            pending.take(waiting -> waiting.order().action() == Action.RESTORE)
+                    .forEach(order ->
+                            report(order, Postponements.failure(order, "the kit-host does not start: " + reason)));
         }
-        events.accept(new NodeEvent.KitHostDied(reason));
-    }
-
-    /** Waits longer each time, so that a kit-host that keeps failing at its start does not load the machine. */
-    private void startAfter(long pauseMillis) {
-        if (pauseMillis == 0) {
-            start();
-            return;
+        start();
+        if (hadOrders) {
+            events.accept(new NodeEvent.KitHostDied(reason));
         }
-        var now = generation;
-        state = state + "; restarting in " + pauseMillis + " ms";
-        CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS).execute(() -> {
-            synchronized (this) {
-                if (generation == now) {
-                    start();
-                }
-            }
-        });
     }
 
     private final class Listener implements KitHostListener {

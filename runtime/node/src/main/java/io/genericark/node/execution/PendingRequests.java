@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -48,14 +49,11 @@ final class PendingRequests {
         return List.copyOf(waiting);
     }
 
-    /** Removes and returns the orders that have waited longer than their timeout. */
-    List<ActionOrder> takeOverdue(long now) {
-        var overdue = waiting.stream()
-                .filter(w -> w.isOverdue(now))
-                .map(Waiting::order)
-                .toList();
-        waiting.removeIf(w -> w.isOverdue(now));
-        return overdue;
+    /** Removes and returns these of the orders that were not sent yet. */
+    List<ActionOrder> take(Predicate<Waiting> which) {
+        var taken = waiting.stream().filter(which).map(Waiting::order).toList();
+        waiting.removeIf(which);
+        return taken;
     }
 
     void handedOver(ActionOrder order) {
@@ -119,6 +117,12 @@ final class PendingRequests {
 
     boolean isAtNothing() {
         return running.isEmpty() && inspections.isEmpty() && descriptions.isEmpty();
+    }
+
+    /** Whether an order that starts or stops a service waits or runs. */
+    boolean hasChanges() {
+        return Stream.concat(waiting.stream().map(Waiting::order), running.values().stream())
+                .anyMatch(order -> order.action() != Action.QUICK_CHECK && order.action() != Action.DEEP_CHECK);
     }
 
     /** Whether something other than checks is running, which may take longer. */

@@ -3,6 +3,7 @@ package io.genericark.node.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -160,6 +162,27 @@ class KitHostRenewalTest {
         until(() -> executor.isGuarded() && executor.kitHosts().state().startsWith("running"));
     }
 
+    @Test
+    void aKitHostThatDoesNotStartIsAProblemAndFailsARestoreLongBeforeItsTimeout() throws IOException {
+        var self = new NodeId("node-a");
+        jvmOptions("-XX:+NoSuchOption");
+        executor.replaceKitHost("a test");
+        until(() -> events.stream().anyMatch(NodeEvent.KitHostDied.class::isInstance));
+        order(1, "web", Action.RESTORE);
+        awaitFinished(1);
+        assertThat(result(1).outcome()).isEqualTo(ActionResult.Outcome.NOT_STARTED);
+        assertThat(events).filteredOn(NodeEvent.KitHostDied.class::isInstance).hasSize(1);
+        assertThat(executor.kitHosts().problems(self))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.why()).contains("does not start", "NoSuchOption"));
+
+        order(2, "db", Action.REMOVE);
+        jvmOptions("");
+        awaitFinished(2);
+        assertThat(result(2).outcome()).isEqualTo(ActionResult.Outcome.OK);
+        until(() -> executor.kitHosts().problems(self).isEmpty());
+    }
+
     private void startChild(Runnable start) {
         if (startsHang) {
             hangingStarts.add(start);
@@ -250,7 +273,7 @@ class KitHostRenewalTest {
                 patient);
     }
 
-    private KitHostLaunch launch() {
+    private KitHostLaunch launch() throws IOException {
         var settings = new HostSettings(
                 "node-a",
                 List.of(),
@@ -263,6 +286,14 @@ class KitHostRenewalTest {
                 AdapterSettings.usual(directory.resolve("work"), directory.resolve("state")),
                 Duration.ofSeconds(1),
                 Python.SYSTEM);
-        return KitHostLaunch.ofThisJvm(settings, mark);
+        var usual = KitHostLaunch.ofThisJvm(settings, mark);
+        var options = new ArrayList<>(usual.jvmOptions());
+        options.add("@" + jvmOptions(""));
+        return new KitHostLaunch(usual.java(), options, usual.classPath(), settings, mark);
+    }
+
+    /** For the kit-hosts that start from now on. */
+    private Path jvmOptions(String options) throws IOException {
+        return Files.writeString(directory.resolve("options"), options);
     }
 }

@@ -1,0 +1,114 @@
+package io.genericark.core.kit;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * When a node starts its next kit-host, and when its kit-hosts are a problem. The pause doubles with each end, whatever its cause and however
+ * long that kit-host lived, until there was none for ten minutes. An action that must not wait cuts the pause short.
+ *
+ * <p>No I/O and no clock; for one thread at a time.
+ */
+public final class KitHostRestarts {
+    private static final long SECOND = 1_000_000_000;
+    private static final long FIRST_PAUSE_NANOS = SECOND / 4;
+    private static final long LONGEST_PAUSE_NANOS = 30 * SECOND;
+    private static final long LONGEST_URGENT_PAUSE_NANOS = 4 * SECOND;
+    private static final long FORGOTTEN_NANOS = 600 * SECOND;
+
+    /** A kit-host is ready within this time, and works once it has been ready for as long. */
+    private static final long PROVEN_NANOS = 60 * SECOND;
+
+    private static final int MOST_FAILED_STARTS = 3;
+    private static final int MOST_EARLY_ENDS = 5;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Set<Safeguard> safeguards;
+    private int ends;
+    private int failedStarts;
+    private int earlyEnds;
+    private long endedNanos;
+    private long wantedNanos = NEVER;
+    private long readyNanos = NEVER;
+    private String reason = "";
+
+    public KitHostRestarts(Set<Safeguard> safeguards) {
+        this.safeguards = safeguards;
+    }
+
+    /** The node needs a kit-host. Repeatable. */
+    public void wanted(long now) {
+        wantedNanos = Math.min(wantedNanos, now);
+    }
+
+    /** The kit-host has listed its kits. Repeatable. */
+    public void ready(long now) {
+        readyNanos = Math.min(readyNanos, now);
+        failedStarts = 0;
+    }
+
+    /** The kit-host has ended by itself, or did not answer. */
+    public void failed(String why, long now) {
+        reason = why;
+        if (readyNanos == NEVER) {
+            failedStarts++;
+        } else {
+            earlyEnds++;
+        }
+        stopped(now);
+    }
+
+    /** The node has ended the kit-host, to release everything. */
+    public void stopped(long now) {
+        var isForgotten = now - endedNanos >= FORGOTTEN_NANOS || !safeguards.contains(Safeguard.KIT_HOST_BACKS_OFF);
+        ends = isForgotten ? 1 : ends + 1;
+        endedNanos = now;
+        earlyEnds = isProven(now) ? 0 : earlyEnds;
+        wantedNanos = readyNanos == NEVER ? wantedNanos : NEVER;
+        readyNanos = NEVER;
+    }
+
+    public long nextStartNanos() {
+        return endedNanos + pause(ends, LONGEST_PAUSE_NANOS);
+    }
+
+    /** For a takeover or a release: there is a pause only if starting at once has not helped. */
+    public long nextUrgentStartNanos() {
+        return Math.min(nextStartNanos(), endedNanos + pause(failedStarts + earlyEnds, LONGEST_URGENT_PAUSE_NANOS));
+    }
+
+    private static long pause(int times, long longest) {
+        return times < 2 ? 0 : Math.min(FIRST_PAUSE_NANOS << Math.min(times - 2, Byte.SIZE), longest);
+    }
+
+    /** True when several starts in a row have failed, so that waiting for the next one is pointless. */
+    public boolean doesNotStart() {
+        return failedStarts >= MOST_FAILED_STARTS;
+    }
+
+    private boolean isProven(long now) {
+        return readyNanos <= now - PROVEN_NANOS;
+    }
+
+    /** What the node reports to the cluster. An ordinary replacement is no problem. */
+    public Optional<Diagnostic> problem(NodeId self, long now) {
+        String why;
+        if (doesNotStart()) {
+            why = "it does not start: " + reason;
+        } else if (earlyEnds >= MOST_EARLY_ENDS && !isProven(now)) {
+            why = "it keeps ending: " + reason;
+        } else if (readyNanos == NEVER && wantedNanos <= now - PROVEN_NANOS) {
+            why = "it has not loaded its kits for more than a minute";
+        } else {
+            return Optional.empty();
+        }
+        var next = "ark logs --node " + self + "; check the load, the free memory and ark.kit-host in ark.conf there";
+        return Optional.of(Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), why, next))
+                .filter(_ -> safeguards.contains(Safeguard.KIT_HOST_FAILURE_IS_REPORTED));
+    }
+}
