@@ -66,7 +66,7 @@ final class Overloads {
     Overloads(World world) {
         this.world = world;
         chance = new Chance(world.plan.seed() ^ STREAM);
-        occur = chance.happens(0.15);
+        occur = chance.happens(0.15) || Boolean.getBoolean("ark.overloads");
         last = occur && chance.happens(0.3);
     }
 
