@@ -9,9 +9,15 @@ import io.genericark.core.command.CommandResult;
 import io.genericark.core.command.Submission;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -27,6 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Codec {
     /** The released format. Its commands have no level of their own: {@link OlderFormats} completes them. */
     private static final int RELEASED = 3;
+
+    private static final int HEADER_BYTES = 32;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .addModule(new CoreModule())
@@ -83,6 +91,35 @@ public final class Codec {
         return writer(state.formatLevel()).writeValueAsBytes(new Snapshot(format(state.formatLevel()), state));
     }
 
+    /** The same without a copy in memory. Closes the stream. */
+    public static void encodeState(ClusterState state, OutputStream out) throws IOException {
+        try {
+            writer(state.formatLevel()).writeValue(out, new Snapshot(format(state.formatLevel()), state));
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
+    }
+
+    /** Reads a snapshot without a copy in memory, unless its format is unknown or has to be completed. */
+    public static ClusterState decodeState(InputStream snapshot) throws IOException {
+        var in = new BufferedInputStream(snapshot);
+        in.mark(HEADER_BYTES);
+        var start = new String(in.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1);
+        in.reset();
+        if (IntStream.rangeClosed(FormatLevels.OLDEST, FormatLevels.NEWEST)
+                .noneMatch(level -> start.startsWith("{\"format\":\"" + format(level) + "\""))) {
+            return decodeState(in.readAllBytes());
+        }
+        try {
+            return MAPPER.readerFor(Snapshot.class)
+                    .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .<Snapshot>readValue(in)
+                    .state();
+        } catch (JacksonException e) {
+            throw unreadable("a snapshot", e);
+        }
+    }
+
     private static String format(int level) {
         return "ark.state/" + level;
     }
@@ -120,11 +157,15 @@ public final class Codec {
             complete.accept(tree);
             return MAPPER.treeToValue(tree, type);
         } catch (JacksonException e) {
-            throw new UnreadableException(
-                    "cannot read " + what + ": " + e.getOriginalMessage()
-                            + "; a node that runs another version of ark may have written it",
-                    e);
+            throw unreadable(what, e);
         }
+    }
+
+    private static UnreadableException unreadable(String what, JacksonException e) {
+        return new UnreadableException(
+                "cannot read " + what + ": " + e.getOriginalMessage()
+                        + "; a node that runs another version of ark may have written it",
+                e);
     }
 
     @com.fasterxml.jackson.annotation.JsonIgnoreProperties(ignoreUnknown = true)

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongBinaryOperator;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +28,33 @@ public final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap
     private final @Nullable Node<K, V> root;
     private final int size;
 
-    private record Node<K, V>(
-            Entry<K, V> entry,
-            @Nullable Node<K, V> left,
-            @Nullable Node<K, V> right,
-            int height) {}
+    private static final class Node<K, V> {
+        final Entry<K, V> entry;
+        final @Nullable Node<K, V> left;
+        final @Nullable Node<K, V> right;
+        final int height;
+
+        /** A cache. Threads that race for it compute the same values. */
+        @Nullable
+        Known totals;
+
+        Node(Entry<K, V> entry, @Nullable Node<K, V> left, @Nullable Node<K, V> right, int height) {
+            this.entry = entry;
+            this.left = left;
+            this.right = right;
+            this.height = height;
+        }
+    }
+
+    private record Known(
+            Total<?> total, long value, @Nullable Known others) {}
+
+    /** A sum or a maximum of a measure that is never negative. Keep it in a constant: each subtree remembers its result. */
+    public record Total<V>(ToLongFunction<V> measure, LongBinaryOperator combine) {
+        public static <V> Total<V> sum(ToLongFunction<V> measure) {
+            return new Total<>(measure, Long::sum);
+        }
+    }
 
     private PersistentMap(@Nullable Node<K, V> root, int size) {
         this.root = root;
@@ -76,6 +100,27 @@ public final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap
             next = next.with(entry.getKey(), entry.getValue());
         }
         return next;
+    }
+
+    /** Over all values. After a change it costs O(log n). */
+    public long total(Total<V> total) {
+        return total(root, total);
+    }
+
+    private long total(@Nullable Node<K, V> at, Total<V> total) {
+        if (at == null) {
+            return 0;
+        }
+        var cached = at.totals;
+        for (var known = cached; known != null; known = known.others) {
+            if (known.total.equals(total)) {
+                return known.value;
+            }
+        }
+        var below = total.combine.applyAsLong(total(at.left, total), total(at.right, total));
+        var value = total.combine.applyAsLong(below, total.measure.applyAsLong(at.entry.getValue()));
+        at.totals = new Known(total, value, cached);
+        return value;
     }
 
     /** The least key that is greater than this one; null when there is none. */

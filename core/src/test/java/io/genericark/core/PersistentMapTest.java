@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,27 @@ class PersistentMapTest {
             }
             assertThat(map.higherKey(key)).isEqualTo(new TreeMap<>(map).higherKey(key));
         }
+    }
+
+    @Test
+    void aTotalMeasuresOnlyThePathToAChange() {
+        var measured = new AtomicInteger();
+        var sum = PersistentMap.Total.<Integer>sum(value -> {
+            measured.incrementAndGet();
+            return value;
+        });
+        var map = PersistentMap.<Integer, Integer>empty();
+        for (var i = 1; i <= 1_000; i++) {
+            map = map.with(i, i);
+        }
+        assertThat(map.total(sum)).isEqualTo(500_500);
+        assertThat(map.total(new PersistentMap.Total<>(value -> value, Math::max)))
+                .isEqualTo(1_000);
+        measured.set(0);
+
+        assertThat(map.with(7, 107).without(900).total(sum)).isEqualTo(499_700);
+        assertThat(map.total(sum)).isEqualTo(500_500);
+        assertThat(measured).hasValueLessThan(30);
     }
 
     /** A tree that is not kept balanced would be a list, too deep for the stack. */

@@ -369,7 +369,8 @@ final class CommandText {
     private static SortedMap<String, String> pair(Words w) {
         var one = new TreeMap<String, String>();
         var pair = w.next().split("=", -1);
-        one.put(pair[0], pair[1]);
+        var repeated = pair[1].split("\\*", -1);
+        one.put(pair[0], repeated.length == 2 ? repeated[0].repeat(Integer.parseInt(repeated[1])) : pair[1]);
         return one;
     }
 

@@ -42,6 +42,7 @@ class ClusterTextsTest {
             "OwnerCommands {} is {} on {}",
             "OwnerCommands {} is {} on {}: {}",
             "Problem {}",
+            "ReportLimits {}",
             "ServiceAlerts {}",
             "SettingsWatch {}: {}",
             "StoreCommands the store  was removed from the voters, version {}"); // a store always has a place

@@ -56,6 +56,7 @@ class ArchitectureTest {
     private static final List<String> READ_WORDS = List.of(
             "authoring.lint.LoadErrors", // an interpreter's
             "aws.vip.walk.Verdict", // its own, to print no reason twice
+            "core.rules.ReportLimits", // the mark with which it has shortened a text
             "ebsvolume.VolumeApi", // those of EC2
             "kitclient.protocol.HeldBackKit", // a warning that the kit-host of the same node has made with it
             "messages.Language", // to translate what has no template

@@ -10,6 +10,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Limit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +73,17 @@ public final class ClusterProblems {
                         (node, problems) -> problems.forEach(problem -> found.add(preflight(tag, node, problem)))));
         found.addAll(KitProblems.of(view, local.remedy()));
         DrillProblems.of(state).forEach(found::add);
+        Stream.of(Limit.values()).forEach(this::limit);
         return List.copyOf(found);
+    }
+
+    /** Only an earlier version can have accepted this. */
+    private void limit(Limit limit) {
+        var used = limit.usedIn(state);
+        if (used > limit.most()) {
+            var what = Message.of("the cluster is over a limit: {}", limit.describe(used));
+            found.add(Problem.warning(Kind.FINDING, "limit " + limit, state.cluster(), what, limit.advice(state)));
+        }
     }
 
     private void node(ClusterNode node) {

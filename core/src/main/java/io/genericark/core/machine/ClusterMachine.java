@@ -28,6 +28,7 @@ import io.genericark.core.rules.PlacementScheduler;
 import io.genericark.core.rules.PreflightCommands;
 import io.genericark.core.rules.RemovedStandbys;
 import io.genericark.core.rules.ReplicationCommands;
+import io.genericark.core.rules.ReportLimits;
 import io.genericark.core.rules.ResourceCommands;
 import io.genericark.core.rules.SchedulingScope;
 import io.genericark.core.rules.StoreCommands;
@@ -36,8 +37,10 @@ import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.rules.VoterChanges;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.Limit;
 import io.genericark.core.state.Lineage;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -72,6 +75,11 @@ public final class ClusterMachine {
             tx.askedBy = submission.command() instanceof Command.OperatorCommand ? submission.by() : "";
             dispatch(tx, submission.command());
             tx.askedBy = "";
+            if (submission.command() instanceof Command.OperatorCommand && state.has(Feature.STATE_LIMITS)) {
+                Limit.refusal(state, tx.state()).ifPresent(why -> {
+                    throw RejectedException.because(why);
+                });
+            }
             Membership.countSuspicions(tx);
             TimingChanges.settle(tx);
             NodeChanges.settle(tx);
@@ -85,6 +93,7 @@ public final class ClusterMachine {
             PlacementScheduler.settle(tx);
             ReplicationCommands.settle(tx);
             DrillProgress.settle(tx, submission.command());
+            ReportLimits.settle(tx);
             return new CommandResult(finished(tx, submission), tx.events(), null);
         } catch (RejectedException refused) {
             var unchanged = new ClusterTransaction(state, index, submission.atMillis(), safeguards);
@@ -109,6 +118,16 @@ public final class ClusterMachine {
             tx.say(Severity.ERROR, state.cluster(), text);
         }
         return new CommandResult(finished(tx, submission), tx.events(), new Rejection(Rejection.Kind.REFUSED, text));
+    }
+
+    /** Until all replicas enforce the {@link Limit}s, whoever submits a command asks this. Empty when the command may be submitted. */
+    public static Optional<Message> refusalByLimits(ClusterState state, Command command) {
+        return command instanceof Command.OperatorCommand && !state.has(Feature.STATE_LIMITS)
+                ? Limit.refusal(
+                        state,
+                        apply(state, state.index() + 1, new Submission(command, "", 0))
+                                .state())
+                : Optional.empty();
     }
 
     private static boolean isReport(Command command) {

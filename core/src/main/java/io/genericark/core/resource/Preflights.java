@@ -2,7 +2,7 @@ package io.genericark.core.resource;
 
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
-import io.genericark.core.SortedMaps;
+import io.genericark.core.PersistentMap;
 import io.genericark.core.Tag;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +17,7 @@ public record Preflights(SortedMap<Tag, SortedMap<NodeId, List<Diagnostic>>> pro
     public static final Preflights NONE = new Preflights(new TreeMap<>());
 
     public Preflights {
-        problems = Collections.unmodifiableSortedMap(new TreeMap<>(problems));
+        problems = PersistentMap.copyOf(problems);
     }
 
     /** What the node last reported about the resource. */
@@ -33,19 +33,15 @@ public record Preflights(SortedMap<Tag, SortedMap<NodeId, List<Diagnostic>>> pro
     }
 
     public Preflights with(Tag tag, NodeId node, List<Diagnostic> found) {
-        var next = new TreeMap<>(problems);
-        var ofTag = new TreeMap<>(next.getOrDefault(tag, new TreeMap<>()));
+        var all = PersistentMap.copyOf(problems);
+        var ofTag = new TreeMap<>(all.getOrDefault(tag, new TreeMap<>()));
         if (found.isEmpty()) {
             ofTag.remove(node);
         } else {
             ofTag.put(node, List.copyOf(found));
         }
-        if (ofTag.isEmpty()) {
-            next.remove(tag);
-        } else {
-            next.put(tag, Collections.unmodifiableSortedMap(ofTag));
-        }
-        return new Preflights(next);
+        return new Preflights(
+                ofTag.isEmpty() ? all.without(tag) : all.with(tag, Collections.unmodifiableSortedMap(ofTag)));
     }
 
     public Preflights without(NodeId node) {
@@ -57,6 +53,6 @@ public record Preflights(SortedMap<Tag, SortedMap<NodeId, List<Diagnostic>>> pro
     }
 
     public Preflights without(Tag tag) {
-        return new Preflights(SortedMaps.without(problems, tag));
+        return new Preflights(PersistentMap.copyOf(problems).without(tag));
     }
 }

@@ -8,6 +8,7 @@ import io.genericark.core.PersistentMap;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.SortedMaps;
+import io.genericark.core.StoredText;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.drill.Drills;
@@ -272,6 +273,7 @@ public final class ClusterTransaction {
     }
 
     public void say(Severity severity, Object subject, Message message) {
-        events.add(new ClusterEvent(index, atMillis, severity, subject.toString(), message, askedBy));
+        var kept = has(Feature.STATE_LIMITS) ? StoredText.shortened(message, ReportLimits.LONGEST_TEXT) : message;
+        events.add(new ClusterEvent(index, atMillis, severity, subject.toString(), kept, askedBy));
     }
 }

@@ -90,6 +90,9 @@ public enum Feature {
 
     /** A node whose kit-host does not work, or has never reported its kits, is not known to fit. */
     KIT_HOST_READINESS(7),
+
+    /** Every replica refuses a command that exceeds a {@link Limit}, and shortens long reports. Before, only the submitting node refuses. */
+    STATE_LIMITS(7),
     ;
 
     private final int level;

@@ -11,11 +11,15 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /** A client of one node. Blocks; for one thread at a time, but any thread may call {@link #close}. */
 public final class AdminClient implements AutoCloseable {
+    private static final String CLOSED = "the node closed the connection; see its log";
+
     private final ByteChannel channel;
     private final BufferedReader in;
     private final Writer out;
@@ -66,7 +70,7 @@ public final class AdminClient implements AutoCloseable {
 
     /** The reply that follows {@link AdminReply.Printed}. */
     public AdminReply nextOfRun() throws IOException {
-        return RunJson.reply(nextLine());
+        return next(RunJson::reply);
     }
 
     /** Streams events until {@code more} returns false, or until {@link #close}. */
@@ -92,15 +96,19 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private AdminReply next() throws IOException {
-        return AdminJson.reply(nextLine());
+        return next(AdminJson::reply);
     }
 
-    private String nextLine() throws IOException {
+    private AdminReply next(Function<String, AdminReply> read) throws IOException {
         var line = in.readLine();
         if (line == null) {
-            throw new IOException("the node closed the connection; see its log");
+            throw new IOException(CLOSED);
         }
-        return line;
+        try {
+            return read.apply(line);
+        } catch (UnexpectedEndOfInputException halfAReply) {
+            throw new IOException(CLOSED, halfAReply);
+        }
     }
 
     @Override

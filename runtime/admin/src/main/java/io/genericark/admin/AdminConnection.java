@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /** One client: reads its requests and answers them, one after the other, on the thread that calls {@link #serve}. */
 final class AdminConnection implements AutoCloseable {
@@ -178,9 +179,16 @@ final class AdminConnection implements AutoCloseable {
     }
 
     private void write(Writer out, AdminReply reply) throws IOException {
-        var line = AdminJson.line(reply) + "\n";
         waitingSinceNanos = System.nanoTime();
-        out.write(line);
+        try {
+            AdminJson.write(reply, out);
+        } catch (JacksonException e) {
+            if (e.getCause() instanceof IOException gone) {
+                throw gone;
+            }
+            throw e;
+        }
+        out.write('\n');
         out.flush();
     }
 

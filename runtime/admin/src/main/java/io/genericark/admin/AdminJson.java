@@ -1,12 +1,17 @@
 package io.genericark.admin;
 
 import io.genericark.codec.Codec;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,10 +29,25 @@ public final class AdminJson {
     private AdminJson() {}
 
     public static String line(Object message) {
-        ObjectNode node = MAPPER.valueToTree(message);
-        node.put("format", FORMAT);
-        node.put("is", word(message.getClass()));
-        return MAPPER.writeValueAsString(node);
+        var line = new StringWriter();
+        write(message, line);
+        return line.toString();
+    }
+
+    /** The same without a copy in memory, because a reply may hold the whole state. The writer stays open. */
+    static void write(Object message, Writer out) {
+        var writer = MAPPER.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET);
+        try (var json = new JsonGeneratorDelegate(writer.createGenerator(out), false) {
+            @Override
+            public JsonGenerator writeEndObject() {
+                if (streamWriteContext().getNestingDepth() == 1) {
+                    writeStringProperty("format", FORMAT).writeStringProperty("is", word(message.getClass()));
+                }
+                return super.writeEndObject();
+            }
+        }) {
+            writer.writeValue(json, message);
+        }
     }
 
     /** Throws an {@link IllegalArgumentException} or a JacksonException for everything else. */

@@ -1,10 +1,13 @@
 package io.genericark.consensus;
 
 import io.genericark.store.voter.VoterState;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,20 +15,34 @@ import org.slf4j.LoggerFactory;
 final class LocalSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSnapshot.class);
 
+    /** Every write to a passive voter needs several copies of its snapshot and its log in memory. */
+    private static final long MOST_BYTES = 4 * 1024 * 1024;
+
     private final RaftServer.Division division;
 
     LocalSnapshot(RaftServer.Division division) {
         this.division = division;
     }
 
+    /** False only for what an earlier version has accepted: a state far over its limits, or a long log before its first snapshot. */
+    boolean fitsPassiveVoter() {
+        File[] log = division.getRaftStorage().getStorageDir().getCurrentDir().listFiles();
+        long logBytes = log == null ? 0 : Stream.of(log).mapToLong(File::length).sum();
+        return Math.max(logBytes, ((MachineAdapter) division.getStateMachine()).size()) <= MOST_BYTES;
+    }
+
     VoterState compacted(VoterState state) {
         SnapshotInfo newest = division.getStateMachine().getLatestSnapshot();
-        if (newest == null || newest.getIndex() <= state.snapshot().last().getIndex()) {
+        if (newest == null
+                || newest.getIndex() <= state.snapshot().last().getIndex()
+                || !state.covers(newest.getTermIndex())
+                || !fitsPassiveVoter()) {
             return state;
         }
         try {
-            byte[] bytes = SnapshotFiles.read(newest.getFiles().getFirst().getPath());
-            return state.compacted(newest.getTermIndex(), ByteString.copyFrom(bytes));
+            byte[] bytes = Files.readAllBytes(
+                    SnapshotFiles.verified(newest.getFiles().getFirst().getPath()));
+            return state.compacted(newest.getTermIndex(), UnsafeByteOperations.unsafeWrap(bytes));
         } catch (IOException e) {
             LOG.warn("The log of the shared object stays long: the newest snapshot cannot be read", e);
             return state;

@@ -2,7 +2,9 @@ package io.genericark.consensus;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,7 @@ final class MachineAdapter extends BaseStateMachine {
     private final Events events;
     private final PeerQuestions questions;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private final SnapshotTrigger trigger = new SnapshotTrigger(this);
     private @Nullable Path snapshots;
     private @Nullable AppliedMark mark;
     private @Nullable Closeable metadataWatch;
@@ -92,7 +95,11 @@ final class MachineAdapter extends BaseStateMachine {
     private void installLatest() throws IOException {
         SingleFileSnapshotInfo latest = storage.getLatestSnapshot();
         if (latest != null) {
-            machine.install(SnapshotFiles.read(latest.getFile().getPath()), latest.getIndex());
+            try (InputStream in =
+                    Files.newInputStream(SnapshotFiles.verified(latest.getFile().getPath()))) {
+                machine.install(in, latest.getIndex());
+            }
+            trigger.snapshotHas(machine.size());
             setLastAppliedTermIndex(latest.getTermIndex());
         }
     }
@@ -104,6 +111,7 @@ final class MachineAdapter extends BaseStateMachine {
         byte[] answer = applyOrEnd(entry.getIndex(), command);
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         markApplied(entry.getIndex());
+        trigger.applied(command.length, machine.size());
         return CompletableFuture.completedFuture(message(answer));
     }
 
@@ -137,7 +145,8 @@ final class MachineAdapter extends BaseStateMachine {
         if (last == null || last.getIndex() < 0 || snapshots == null || metadataIsStale) {
             return RaftLog.INVALID_LOG_INDEX;
         }
-        Path file = SnapshotFiles.write(snapshots, last, machine.snapshot());
+        Path file = SnapshotFiles.write(snapshots, last, machine);
+        trigger.snapshotHas(machine.size());
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(
                 new FileInfo(file, MD5FileUtil.readStoredMd5ForFile(file.toFile())), last.getTerm(), last.getIndex()));
         return last.getIndex();
@@ -188,6 +197,10 @@ final class MachineAdapter extends BaseStateMachine {
         if (mark != null) {
             mark.close();
         }
+    }
+
+    long size() {
+        return machine.size();
     }
 
     boolean mayHaveEarlierPeers() {

@@ -67,16 +67,19 @@ final class PassiveRpc implements RaftServerRpc {
     }
 
     /** The same for the leader's log, which would ask again at once. */
-    private Correspondence following(RaftRpcRequestProto request) throws IOException {
+    private Correspondence following(RaftRpcRequestProto request, boolean hasData) throws IOException {
         try {
+            if (hasData && !new LocalSnapshot(server.getDivision(groupOf(request))).fitsPassiveVoter()) {
+                throw new IOException("the state is too large for " + receiver(request));
+            }
             return with(receiver(request));
-        } catch (IOException unknown) {
+        } catch (IOException unusable) {
             try {
                 Thread.sleep(PAUSE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            throw unknown;
+            throw unusable;
         }
     }
 
@@ -112,7 +115,7 @@ final class PassiveRpc implements RaftServerRpc {
         if (!isForVoter(request.getServerRequest())) {
             return grpc.appendEntries(request);
         }
-        Correspondence with = following(request.getServerRequest());
+        Correspondence with = following(request.getServerRequest(), request.getEntriesCount() > 0);
         LocalSnapshot snapshot = new LocalSnapshot(server.getDivision(groupOf(request.getServerRequest())));
         long committed = request.getCommitInfosList().stream()
                 .mapToLong(CommitInfoProto::getCommitIndex)
@@ -132,7 +135,7 @@ final class PassiveRpc implements RaftServerRpc {
         if (!isForVoter(request.getServerRequest())) {
             return grpc.installSnapshot(request);
         }
-        Correspondence with = following(request.getServerRequest());
+        Correspondence with = following(request.getServerRequest(), true);
         Optional<VoterState.Snapshot> whole = with.parts().add(request);
         if (whole.isEmpty()) {
             return FollowerSteps.installReply(request, request.getLeaderTerm(), InstallSnapshotResult.SUCCESS);

@@ -1,9 +1,13 @@
 package io.genericark.consensus;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
 /**
  * The state machine that consensus drives: every peer applies the same commands in the same order.
  *
- * <p>Duties of the implementation: deterministic; no I/O; never blocks on this adapter. An exception counts as a broken invariant: the peer
+ * <p>Duties of the implementation: deterministic; no I/O but on the streams that it is given; never blocks on this adapter. An exception counts as a broken invariant: the peer
  * stops and reports it by {@link ConsensusListener#failed}, and never skips a command.
  *
  * <p>Duties of the adapter: one call at a time, each seeing the effects of the one before; {@code apply} with strictly growing indices
@@ -14,11 +18,16 @@ public interface ReplicatedMachine {
     /** Applies one committed command and returns the answer for its submitter. */
     byte[] apply(long index, byte[] command);
 
-    /** Returns the whole state as of the last applied command. */
-    byte[] snapshot();
+    /** Writes the whole state as of the last applied command. */
+    void snapshot(OutputStream out) throws IOException;
 
     /** Replaces the whole state by a snapshot, which covers all commands up to and including {@code index}. */
-    void install(byte[] snapshot, long index);
+    void install(InputStream snapshot, long index) throws IOException;
+
+    /** The bytes of that part of the state which earlier versions let grow without a limit. Quick; called by any thread. */
+    default long size() {
+        return 0;
+    }
 
     /** Whether a peer may run version 0.2.0. Called by any thread. */
     default boolean mayHaveEarlierPeers() {

@@ -22,7 +22,7 @@ public final class SeededLog {
      * @param settings of the new group; its only voter is {@code self}
      * @param index the last one that the snapshot covers
      */
-    public static void write(Path directory, ConsensusSettings settings, long index, byte[] snapshot)
+    public static void write(Path directory, ConsensusSettings settings, long index, ReplicatedMachine machine)
             throws IOException {
         Path current = Files.createDirectories(directory.resolve("current"));
         LogEntryProto voters = LogEntryProto.newBuilder()
@@ -34,7 +34,7 @@ public final class SeededLog {
         write(current.resolve("raft-meta"), ("term=" + TERM + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
         write(current.resolve("raft-meta.conf"), voters.toByteArray());
         SnapshotFiles.makeDurable(SnapshotFiles.write(
-                Files.createDirectories(directory.resolve("sm")), TermIndex.valueOf(TERM, index), snapshot));
+                Files.createDirectories(directory.resolve("sm")), TermIndex.valueOf(TERM, index), machine));
     }
 
     private static void write(Path file, byte[] content) throws IOException {

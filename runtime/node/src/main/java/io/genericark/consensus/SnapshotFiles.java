@@ -2,12 +2,9 @@ package io.genericark.consensus;
 
 import io.genericark.process.FileAccess;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Set;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -24,36 +21,31 @@ final class SnapshotFiles {
 
     private SnapshotFiles() {}
 
-    static Path write(Path directory, TermIndex last, byte[] state) throws IOException {
+    static Path write(Path directory, TermIndex last, ReplicatedMachine machine) throws IOException {
         deleteUnfinished(directory);
         Path target = directory.resolve(SimpleStateMachineStorage.getSnapshotFileName(last.getTerm(), last.getIndex()));
         Path unfinished = directory.resolve(target.getFileName() + UNFINISHED);
-        try (FileChannel channel = FileChannel.open(
-                unfinished,
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE))) {
-            for (ByteBuffer bytes = ByteBuffer.wrap(state); bytes.hasRemaining(); ) {
-                channel.write(bytes);
-            }
-            channel.force(true);
+        try (OutputStream out = Files.newOutputStream(unfinished)) {
+            machine.snapshot(out);
         }
+        FileAccess.CURRENT.force(unfinished);
         MD5FileUtil.saveMD5File(target.toFile(), MD5FileUtil.computeMd5ForFile(unfinished.toFile()));
         FileAccess.CURRENT.move(unfinished, target);
         FileAccess.CURRENT.force(directory);
         return target;
     }
 
-    /** Returns the content; throws with an explanation if it differs from what was written. */
-    static byte[] read(Path snapshot) throws IOException {
+    /** Returns the file; throws with an explanation if its content differs from what was written. */
+    static Path verified(Path snapshot) throws IOException {
         MD5Hash stored = MD5FileUtil.readStoredMd5ForFile(snapshot.toFile());
         if (stored == null) {
             throw new IOException("its checksum file " + snapshot.getFileName() + ".md5 is missing");
         }
-        byte[] state = Files.readAllBytes(snapshot);
-        MD5Hash computed = MD5Hash.newInstance(MD5FileUtil.newMD5().digest(state));
+        MD5Hash computed = MD5FileUtil.computeMd5ForFile(snapshot.toFile());
         if (!stored.equals(computed)) {
             throw new IOException("its MD5 is " + computed + ", but " + stored + " was recorded when it was written");
         }
-        return state;
+        return snapshot;
     }
 
     /** Makes a snapshot that Ratis received and renamed without fsync as durable as one of our own. */

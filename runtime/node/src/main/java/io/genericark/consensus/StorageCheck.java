@@ -155,7 +155,7 @@ final class StorageCheck {
         }
         if (latest >= 0) {
             try {
-                SnapshotFiles.read(newest);
+                SnapshotFiles.verified(newest);
             } catch (IOException e) {
                 throw damaged(newest, "the newest snapshot is damaged: " + e.getMessage());
             }

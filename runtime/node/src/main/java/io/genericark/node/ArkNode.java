@@ -1,6 +1,7 @@
 package io.genericark.node;
 
 import io.genericark.admin.NodeReport;
+import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.state.ClusterState;
@@ -66,7 +67,8 @@ public final class ArkNode implements AutoCloseable {
         var log = new ConsensusLog(
                 settings.self().value(),
                 clocks,
-                upgrade::refusal,
+                command -> upgrade.refusal(command)
+                        .or(() -> ClusterMachine.refusalByLimits(replicatedState.state(), command)),
                 () -> replicatedState.state().formatLevel());
         turn = new RebootTurn(settings.self(), log, this::snapshot, clocks::bootNanos);
         node = new NodeContext(settings, clocks, replicatedState, log);

@@ -1,5 +1,8 @@
 package io.genericark.consensus;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +24,14 @@ public final class Journal implements ReplicatedMachine {
     }
 
     @Override
-    public synchronized byte[] snapshot() {
-        return bytes(String.join("\n", commands));
+    public synchronized void snapshot(OutputStream out) throws IOException {
+        out.write(bytes(String.join("\n", commands)));
     }
 
     @Override
-    public synchronized void install(byte[] snapshot, long index) {
+    public synchronized void install(InputStream snapshot, long index) throws IOException {
         installs.incrementAndGet();
-        commands = new ArrayList<>(text(snapshot).lines().toList());
+        commands = new ArrayList<>(text(snapshot.readAllBytes()).lines().toList());
     }
 
     public synchronized List<String> commands() {

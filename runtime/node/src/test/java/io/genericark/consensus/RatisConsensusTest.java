@@ -96,7 +96,8 @@ class RatisConsensusTest {
 
     @Test
     void aPeerThatMissedAPurgedLogIsBroughtUpByASnapshot() throws Exception {
-        try (Trio trio = Trio.started(root, 20)) {
+        try (Trio trio =
+                Trio.started(root, NO_SNAPSHOT)) { // the bytes of the entries cause snapshots, not their number
             PeerId late = trio.follower();
             trio.stop(late);
             String large = "x".repeat(50_000);
@@ -259,7 +260,7 @@ class RatisConsensusTest {
             trio.ids().forEach(trio::forgetful);
             Journal held = new Journal();
             var _ = held.apply(7, Journal.bytes("before"));
-            SeededLog.write(trio.files(survivor), trio.settings(survivor), 8, held.snapshot());
+            SeededLog.write(trio.files(survivor), trio.settings(survivor), 8, held);
 
             trio.start(survivor);
             trio.submitMany(survivor, "alone ", 1);

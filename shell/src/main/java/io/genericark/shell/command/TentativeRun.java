@@ -4,6 +4,8 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Printed;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.CommandRunner.Caller;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.StateSize;
 import io.genericark.messages.Language;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
@@ -28,6 +30,9 @@ import java.util.TimeZone;
 final class TentativeRun implements Time {
     /** The heap of a node is small. */
     static final int MOST_RESOURCES = 500;
+
+    /** Of the texts in the state, of which the output may hold several copies. */
+    static final int MOST_BYTES = 512 * 1024;
 
     private enum State {
         TENTATIVE,
@@ -114,11 +119,15 @@ final class TentativeRun implements Time {
             leaveToClient();
         }
         var reply = caller.ask(request);
-        if (reply instanceof AdminReply.Snapshot snapshot
-                && snapshot.state().resources().size() > MOST_RESOURCES) {
+        if (reply instanceof AdminReply.Snapshot snapshot && isLarge(snapshot.state())) {
             leaveToClient();
         }
         return reply;
+    }
+
+    private static boolean isLarge(ClusterState state) {
+        return state.resources().size() > MOST_RESOURCES
+                || StateSize.resources(state) + StateSize.reports(state) > MOST_BYTES;
     }
 
     /** These run no kit, and their answers grow only with the cluster's state. */

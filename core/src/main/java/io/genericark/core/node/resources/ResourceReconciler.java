@@ -1,5 +1,6 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.StoredText;
 import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -272,7 +273,7 @@ public final class ResourceReconciler {
                             || local.state() instanceof LocalState.Restored
                             || local.state() instanceof LocalState.Adopted);
             var note = !isNothingNew ? local.note() : state == known.state() ? known.remark() : Message.of("");
-            var changed = state != known.state() || !note.text().equals(known.note());
+            var changed = state != known.state() || !StoredText.standsFor(known.note(), note.text());
             if (changed && !isGivenUp(step, tag, placement)) {
                 step.ask(new Command.Report(
                         step.self,

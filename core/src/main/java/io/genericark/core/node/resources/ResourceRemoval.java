@@ -1,5 +1,6 @@
 package io.genericark.core.node.resources;
 
+import io.genericark.core.StoredText;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -96,7 +97,7 @@ public final class ResourceRemoval {
     static boolean reportBlocked(NodeStep step, Tag tag, LocalResource local, Placement placement) {
         var known = placement.release().blocked().get(tag);
         if (local.state() instanceof LocalState.Blocked blocked) {
-            if (!blocked.reason().equals(known)) {
+            if (known == null || !StoredText.standsFor(known, blocked.reason())) {
                 step.ask(new Command.ReportBlocked(
                         step.self, step.incarnation, placement.epoch(), tag, blocked.reason()));
             }

@@ -5,6 +5,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
+import io.genericark.core.rules.ReportLimits;
 import io.genericark.core.state.FencingCheck;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeRole;
@@ -80,7 +81,8 @@ final class FencingMonitor {
         found.forEach((target, finished) -> problems.addAll(problems(target, finished, elsewhere)));
         var again = ReadinessScheduler.AGAIN;
         var next = problems.isEmpty() || interval.compareTo(again) < 0 ? interval : again;
-        return new Done(settings, targets, nanoTime.getAsLong() + next.toNanos(), List.copyOf(problems));
+        return new Done(
+                settings, targets, nanoTime.getAsLong() + next.toNanos(), ReportLimits.fitting(List.copyOf(problems)));
     }
 
     /** An error about this node means that the settings name another machine, unless the checks of the other nodes have found the same. */

@@ -8,6 +8,7 @@ import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.ReportLimits;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.rehearsal.RehearsalFindings;
@@ -287,7 +288,8 @@ public final class ReadinessScheduler {
         if (node != null
                 && node.presence().mayAct()
                 && problems != null
-                && state.preflights().isNews(tag, self, problems)) {
+                && state.preflights().isNews(tag, self, problems)
+                && !ReportLimits.summarizes(state.preflights().of(tag, self), problems)) {
             outside.propose(new Command.ReportPreflight(self, node.incarnation(), tag, problems));
         }
     }

@@ -4,6 +4,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
+import io.genericark.core.rules.ReportLimits;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import java.time.Duration;
@@ -66,9 +67,9 @@ public final class NodeProblems {
         var cluster = state.get();
         var node = cluster.nodes().get(self);
         // older nodes would take a note for a problem
-        var now = replicated().stream()
+        var now = ReportLimits.fitting(replicated().stream()
                 .filter(each -> each.severity() != Severity.INFO || cluster.has(Feature.NODE_NOTES))
-                .toList();
+                .toList());
         if (node != null && !node.problems().equals(now)) {
             propose.accept(new Command.ReportNode(self, node.incarnation(), now));
         }

@@ -9,6 +9,10 @@ import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.StateSize;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +44,13 @@ public final class ReplicatedState implements ReplicatedMachine {
 
     public ReplicatedState() {
         this(ClusterMachine::apply);
+    }
+
+    /** A machine that continues from this state. */
+    public static ReplicatedState from(ClusterState first) {
+        var copy = new ReplicatedState();
+        copy.state = first;
+        return copy;
     }
 
     ReplicatedState(Machine machine) {
@@ -124,12 +135,17 @@ public final class ReplicatedState implements ReplicatedMachine {
     }
 
     @Override
-    public byte[] snapshot() {
-        return Codec.encodeState(state);
+    public long size() {
+        return StateSize.resources(state);
     }
 
     @Override
-    public void install(byte[] snapshot, long index) {
+    public void snapshot(OutputStream out) throws IOException {
+        Codec.encodeState(state, out);
+    }
+
+    @Override
+    public void install(InputStream snapshot, long index) throws IOException {
         publish(Codec.decodeState(snapshot));
     }
 

@@ -1,7 +1,6 @@
 package io.genericark.node.membership;
 
 import io.genericark.admin.AdminReply;
-import io.genericark.codec.Codec;
 import io.genericark.consensus.SeededLog;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.Recovery;
@@ -80,7 +79,7 @@ public final class ClusterRecovery {
                             file.staged(next),
                             ConsensusSetup.settings(node.settings(), next.id(), LogOwnership.Entry.ADDED),
                             state.index(),
-                            Codec.encodeState(state));
+                            ReplicatedState.from(state));
                     return next;
                 });
     }
@@ -142,10 +141,7 @@ public final class ClusterRecovery {
         if (consensus.isEmpty()) {
             return new Contents(ClusterState.EMPTY, -1);
         }
-        var copy = new ReplicatedState();
-        if (applied.isFormed()) {
-            copy.install(Codec.encodeState(applied), applied.index());
-        }
+        var copy = ReplicatedState.from(applied.isFormed() ? applied : ClusterState.EMPTY);
         var lastIndex = consensus.get().applyTail(copy.state().index(), copy);
         return new Contents(copy.state(), lastIndex);
     }

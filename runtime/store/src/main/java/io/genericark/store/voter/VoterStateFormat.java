@@ -9,6 +9,7 @@ import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads a {@link VoterState}. The format has no version of its own: that is the business of the file or object around it. */
@@ -57,7 +58,7 @@ public final class VoterStateFormat {
 
     private static void write(ByteString bytes, DataOutputStream out) throws IOException {
         out.writeInt(bytes.size());
-        bytes.writeTo(out);
+        bytes.newInput().transferTo(out); // writeTo makes a copy
     }
 
     private static ByteString bytes(DataInputStream in) throws IOException {
@@ -66,6 +67,6 @@ public final class VoterStateFormat {
         if (bytes.length < length) {
             throw new EOFException("it ends after " + bytes.length + " of " + length + " bytes");
         }
-        return ByteString.copyFrom(bytes);
+        return UnsafeByteOperations.unsafeWrap(bytes);
     }
 }

@@ -116,7 +116,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
     }
 
     private AdminReply submit(Command command) {
-        var problem = CommandValidation.problem(command);
+        var problem = CommandValidation.problem(command).or(() -> ClusterMachine.refusalByLimits(state, command));
         if (problem.isPresent()) {
             return new AdminReply.Failed(
                     AdminReply.Failure.REFUSED, problem.get().text());
