@@ -41,6 +41,7 @@ import io.genericark.shell.command.syntax.Durations;
 import io.genericark.shell.command.vip.VipCommand;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Console;
+import io.genericark.shell.session.DeclinedException;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import java.lang.reflect.InvocationTargetException;
@@ -179,6 +180,11 @@ public final class ArkCommandLine {
             console.err().println("ark: " + console.language().text(trouble.message()));
             console.err().flush();
             return trouble.exit().code();
+        }
+        if (e instanceof DeclinedException) {
+            console.err().println(console.language().text("nothing was done"));
+            console.err().flush();
+            return Exit.FAILED.code();
         }
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();

@@ -18,11 +18,11 @@ public final class AlertText {
         var table = new Table("DESTINATION", "TYPE", "GETS", "TO", "LAST SUCCESS", "NOW");
         alerts.destinations()
                 .forEach(each -> table.row(
-                        cell(each.destination()),
-                        cell(each.type()),
-                        cell(each.gets()),
-                        cell(each.to()),
-                        cell(page.say(DurationText.ago(each.lastSuccessMillisAgo()))),
+                        each.destination(),
+                        each.type(),
+                        each.gets(),
+                        each.to(),
+                        page.say(DurationText.ago(each.lastSuccessMillisAgo())),
                         cell(now(each), each.reason().isEmpty() ? Tone.PLAIN : Tone.BAD)));
         return table.text(page)
                 + letters("WAITING", alerts.waiting(), page)
@@ -45,16 +45,16 @@ public final class AlertText {
             return "";
         }
         var table = new Table(title, "TO", "ALERT");
-        letters.forEach(each -> table.row(
-                cell(page.say(DurationText.ago(each.millisAgo()))), cell(each.destination()), cell(each.text())));
+        letters.forEach(
+                each -> table.row(page.say(DurationText.ago(each.millisAgo())), each.destination(), each.text()));
         return "\n" + table.text(page);
     }
 
     public static String tested(List<AlertsView.Test> tests, Page page) {
         var table = new Table("DESTINATION", "TO", "RESULT");
         tests.forEach(each -> table.row(
-                cell(each.destination()),
-                cell(each.to()),
+                each.destination(),
+                each.to(),
                 each.problem().isEmpty() ? cell("sent", Tone.GOOD) : cell("failed: " + each.problem(), Tone.BAD)));
         return table.text(page);
     }

@@ -3,20 +3,11 @@ package io.genericark.shell.render;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.view.AuditRow;
 import io.genericark.shell.view.AuditView;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /** Requests of administrators as a table. */
-public final class AuditText {
-    private final Page page;
-    private final DateTimeFormatter times;
-
-    public AuditText(Page page, ZoneId zone) {
-        this.page = page;
-        times = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(zone);
-    }
+public record AuditText(Page page, ZoneId zone) {
 
     public String list(AuditView audit) {
         if (audit.requests().isEmpty()) {
@@ -26,13 +17,13 @@ public final class AuditText {
         for (var row : audit.requests()) {
             var done = row.result().equals("DONE");
             table.row(
-                    Table.cell(times.format(Instant.ofEpochMilli(row.atMillis()))),
-                    Table.cell(Printable.of(row.by())),
-                    Table.cell(row.node().isEmpty() ? "-" : row.node()),
+                    Document.time(row.atMillis(), zone),
+                    Printable.of(row.by()),
+                    row.node().isEmpty() ? "-" : row.node(),
                     Table.cell(
                             page.say(row.result().toLowerCase(Locale.ROOT).replace('_', ' ')),
                             done ? Tone.PLAIN : Tone.WARNING),
-                    Table.cell(Printable.of(what(row, done))));
+                    Printable.of(what(row, done)));
         }
         return table.text(page);
     }

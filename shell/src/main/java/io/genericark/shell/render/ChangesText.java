@@ -18,8 +18,8 @@ public final class ChangesText {
             for (var change : plan.changes()) {
                 table.row(
                         Table.cell(page.say(change.kind().name().toLowerCase(Locale.ROOT)), tone(change.kind())),
-                        Table.cell(change.subject()),
-                        Table.cell(page.language().ownText(change.text())));
+                        change.subject(),
+                        page.language().ownText(change.text()));
             }
             text.append(table.text(page));
         }

@@ -99,7 +99,7 @@ public final class DrillText {
                             String.join(",", drill.cases()))
                     .map(Printable::of)
                     .map(Table::cell)
-                    .toArray(Table.Cell[]::new));
+                    .toArray());
         }
         return table.text(page);
     }

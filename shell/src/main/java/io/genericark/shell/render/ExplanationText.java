@@ -13,9 +13,9 @@ public final class ExplanationText {
         var table = new Table("NUMBER", "SEVERITY", "MESSAGE");
         for (var entry : entries) {
             table.row(
-                    Table.cell(entry.number()),
+                    entry.number(),
                     Table.cell(word(entry.severity(), page), EventText.tone(entry.severity())),
-                    Table.cell(entry.texts(page.language()).getFirst()));
+                    entry.texts(page.language()).getFirst());
         }
         return table.text(page);
     }

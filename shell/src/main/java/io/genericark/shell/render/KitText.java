@@ -1,5 +1,6 @@
 package io.genericark.shell.render;
 
+import static io.genericark.shell.render.ResourceText.seconds;
 import static io.genericark.shell.render.Table.cell;
 
 import io.genericark.admin.AdminReply.Kit;
@@ -20,23 +21,12 @@ public final class KitText {
 
     public static String list(KitList kits, Page page) {
         var table = new Table("KIT", "VERSION", "SOURCE", "SUMMARY");
-        kits.kits()
-                .forEach(k ->
-                        table.row(cell(k.name()), cell(k.version()), cell(directory(k.source())), cell(k.summary())));
-        kits.unloaded()
-                .forEach(k ->
-                        table.row(cell(k.name()), cell(k.version()), cell(directory(k.source())), cell(k.summary())));
-        kits.families()
-                .forEach(f -> table.row(cell(f.name() + ":NAME"), cell(""), cell(name(f.source())), cell(members(f))));
+        kits.kits().forEach(k -> table.row(k.name(), k.version(), directory(k.source()), k.summary()));
+        kits.unloaded().forEach(k -> table.row(k.name(), k.version(), directory(k.source()), k.summary()));
+        kits.families().forEach(f -> table.row(f.name() + ":NAME", "", name(f.source()), members(f)));
         var text = new StringBuilder(table.text(page));
-        kits.refused()
-                .forEach(r -> text.append(page.paint().apply(Tone.BAD, "!"))
-                        .append(" ")
-                        .append(page.painted(Tone.PLAIN, r.source() + " cannot be used: " + r.reason(), 2)));
-        kits.warnings()
-                .forEach(w -> text.append(page.paint().apply(Tone.WARNING, "!"))
-                        .append(" ")
-                        .append(page.painted(Tone.PLAIN, w.sentence(), 2)));
+        kits.refused().forEach(r -> text.append(page.marked(Tone.BAD, r.source() + " cannot be used: " + r.reason())));
+        kits.warnings().forEach(w -> text.append(page.marked(Tone.WARNING, w.sentence())));
         return text.toString();
     }
 
@@ -60,20 +50,16 @@ public final class KitText {
         if (rows.isEmpty()) {
             return "no node has reported a kit yet\n";
         }
-        var headings = new ArrayList<String>();
-        headings.add("KIT");
+        var headings = new ArrayList<>(List.of("KIT"));
         rows.getFirst().places().forEach(p -> headings.add(p.node()));
         var table = new Table(headings.toArray(String[]::new));
         for (var row : rows) {
-            var cells = new ArrayList<Table.Cell>();
-            cells.add(cell(row.kit()));
+            var cells = new ArrayList<Object>(List.of(row.kit()));
             row.places().forEach(p -> cells.add(cell(p.text(), tone(p))));
-            table.row(cells.toArray(Table.Cell[]::new));
+            table.row(cells.toArray());
         }
         var text = new StringBuilder(table.text(page));
-        problems.forEach(p -> text.append(page.paint().apply(Tone.WARNING, "!"))
-                .append(" ")
-                .append(page.painted(Tone.PLAIN, p.sentence(), 2)));
+        problems.forEach(p -> text.append(page.marked(Tone.WARNING, p.sentence())));
         return text.toString();
     }
 
@@ -103,9 +89,5 @@ public final class KitText {
                         : String.join(" ", kit.abilities()).toLowerCase(Locale.ROOT))
                 + "\nneeds: " + (kit.needs().isEmpty() ? "not restricted" : String.join(" ", kit.needs()))
                 + "\n";
-    }
-
-    private static String seconds(long millis) {
-        return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
     }
 }

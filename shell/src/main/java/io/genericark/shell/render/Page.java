@@ -57,6 +57,11 @@ public record Page(int width, Paint paint, Branches branches, Language language)
         return String.join("\n" + " ".repeat(column), lines) + "\n";
     }
 
+    /** A problem, after an exclamation mark in this tone. */
+    String marked(Tone tone, String text) {
+        return paint.apply(tone, "!") + " " + painted(Tone.PLAIN, text, 2);
+    }
+
     /** The text in pieces: the first fits into {@code first} columns, the others into {@code others}. */
     static List<String> pieces(String text, int first, int others) {
         var room = Math.max(LEAST_TEXT, first);

@@ -1,7 +1,5 @@
 package io.genericark.shell.render;
 
-import static io.genericark.shell.render.Table.cell;
-
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
@@ -37,11 +35,11 @@ public final class PlacesText {
                 var priority = resource.priorities().get(node);
                 if (priority != null) {
                     table.row(
-                            cell(node.value()),
-                            cell(resource.tag().value()),
-                            cell(state(resource, node)),
-                            cell(priority.toString()),
-                            cell(snapshot.state().statusOf(resource.tag(), node).note()));
+                            node,
+                            resource.tag(),
+                            state(resource, node),
+                            priority,
+                            snapshot.state().statusOf(resource.tag(), node).note());
                 }
             }
         }
@@ -51,18 +49,16 @@ public final class PlacesText {
     /** One row for each resource, one column for each node. */
     public String byResource() {
         var nodes = snapshot.state().nodes().keySet();
-        var headings = new ArrayList<String>();
-        headings.add("RESOURCE");
+        var headings = new ArrayList<>(List.of("RESOURCE"));
         nodes.forEach(n -> headings.add(n.value()));
         var table = new Table(headings.toArray(String[]::new));
         for (var resource : resources) {
-            var row = new ArrayList<Table.Cell>();
-            row.add(cell(resource.tag().value()));
+            var row = new ArrayList<Object>(List.of(resource.tag()));
             for (var node : nodes) {
                 var priority = resource.priorities().get(node);
-                row.add(cell(priority == null ? "-" : state(resource, node) + " (" + priority + ")"));
+                row.add(priority == null ? "-" : state(resource, node) + " (" + priority + ")");
             }
-            table.row(row.toArray(Table.Cell[]::new));
+            table.row(row.toArray());
         }
         return table.text(page);
     }

@@ -18,21 +18,20 @@ public final class PluginText {
         var table = new Table("PLUGIN", "VERSION", "STATE", "KITS", "FILE");
         plugins.plugins()
                 .forEach(p -> table.row(
-                        cell(p.id()),
-                        cell(p.version()),
+                        p.id(),
+                        p.version(),
                         cell(state(p), isRefused(p) || p.state().equals("MISSING") ? Tone.BAD : Tone.PLAIN),
-                        cell(String.join(" ", p.kits())),
-                        cell(p.file())));
+                        String.join(" ", p.kits()),
+                        p.file()));
         var text = new StringBuilder(table.text(page));
         plugins.plugins().stream()
                 .filter(p -> p.allNodes() || !p.previous().isEmpty())
                 .forEach(p -> text.append(page.painted(Tone.PLAIN, scope(p), 2)));
         plugins.plugins().stream()
                 .filter(p -> !p.problem().isEmpty())
-                .forEach(p -> text.append(page.paint().apply(isRefused(p) ? Tone.BAD : Tone.WARNING, "!"))
-                        .append(" ")
-                        .append(page.painted(
-                                Tone.PLAIN, p.file() + (isRefused(p) ? " cannot be used: " : ": ") + p.problem(), 2)));
+                .forEach(p -> text.append(page.marked(
+                        isRefused(p) ? Tone.BAD : Tone.WARNING,
+                        p.file() + (isRefused(p) ? " cannot be used: " : ": ") + p.problem())));
         return text.toString();
     }
 

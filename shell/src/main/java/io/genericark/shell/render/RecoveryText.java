@@ -30,10 +30,10 @@ public final class RecoveryText {
         var table = new Table("RESOURCE", "KIT", "LAST ON", "AFTERWARDS");
         view.resources()
                 .forEach(row -> table.row(
-                        Table.cell(row.tag().value()),
-                        Table.cell(row.kit()),
-                        Table.cell(row.lastOn().isEmpty() ? "-" : row.lastOn()),
-                        Table.cell(page.say(row.afterwards()))));
+                        row.tag().value(),
+                        row.kit(),
+                        row.lastOn().isEmpty() ? "-" : row.lastOn(),
+                        page.say(row.afterwards())));
         text.append('\n').append(table.text(page)).append('\n');
         var voters = new ArrayList<>(view.dropped());
         if (!view.store().isEmpty()) {

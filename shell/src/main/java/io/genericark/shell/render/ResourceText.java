@@ -147,8 +147,7 @@ public final class ResourceText {
                     "without an answer",
                     asking.answerMillis() == 0
                             ? "waits"
-                            : asking.unanswered().name().toLowerCase(Locale.ROOT) + " after "
-                                    + seconds(asking.answerMillis()));
+                            : word(asking.unanswered()) + " after " + seconds(asking.answerMillis()));
         }
         if (policy.switchbackDelayMillis() > 0) {
             line("switchback delay", seconds(policy.switchbackDelayMillis()));
@@ -170,9 +169,7 @@ public final class ResourceText {
             case OFF -> {}
             case ASYNCHRONOUS -> line("replication", "asynchronous; accept-loss " + policy.acceptLoss());
             case SYNCHRONOUS, STRICT ->
-                line(
-                        "replication",
-                        policy.mode().name().toLowerCase(Locale.ROOT) + "; synchronous-copies " + policy.copies());
+                line("replication", word(policy.mode()) + "; synchronous-copies " + policy.copies());
         }
     }
 
@@ -182,7 +179,7 @@ public final class ResourceText {
         }
     }
 
-    private static String seconds(long millis) {
+    static String seconds(long millis) {
         return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
     }
 

@@ -113,7 +113,7 @@ public final class StatusText {
             row.add(cell(page.say(DurationText.ago(node.heardMillisAgo()))));
             row.add(cell(paths(node)));
             row.add(cell(node.inService().isEmpty() ? "-" : sure(String.join(" ", node.inService()))));
-            table.row(row.toArray(Table.Cell[]::new));
+            table.row(row.toArray());
         }
         return table.text(page);
     }

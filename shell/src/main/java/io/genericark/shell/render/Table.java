@@ -3,6 +3,7 @@ package io.genericark.shell.render;
 import io.genericark.shell.render.Paint.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Columns as wide as their widest cell; the last one is wrapped, or moved below its row, if the page is too narrow. */
 public final class Table {
@@ -16,11 +17,7 @@ public final class Table {
     private final List<List<Cell>> rows = new ArrayList<>();
 
     public Table(String... headings) {
-        var cells = new ArrayList<Cell>();
-        for (var heading : headings) {
-            cells.add(new Cell(heading, Tone.HEADING));
-        }
-        rows.add(cells);
+        rows.add(Stream.of(headings).map(heading -> cell(heading, Tone.HEADING)).toList());
     }
 
     public static Cell cell(String text) {
@@ -31,8 +28,11 @@ public final class Table {
         return new Cell(text, tone);
     }
 
-    public Table row(Cell... cells) {
-        rows.add(List.of(cells));
+    /** Adds a row. A value that is no {@link Cell} is shown as plain text. */
+    public Table row(Object... values) {
+        rows.add(Stream.of(values)
+                .map(value -> value instanceof Cell cell ? cell : cell(value.toString()))
+                .toList());
         return this;
     }
 

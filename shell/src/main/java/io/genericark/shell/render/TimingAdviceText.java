@@ -5,24 +5,14 @@ import io.genericark.core.Timing;
 import io.genericark.shell.view.TimingAdviceView;
 import io.genericark.timing.Delays;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** What the nodes have measured, as a table, and the timing that follows from it. */
-public final class TimingAdviceText {
+public record TimingAdviceText(Page page, ZoneId zone) {
     private static final long ENOUGH_MILLIS = Duration.ofDays(7).toMillis();
-
-    private final Page page;
-    private final DateTimeFormatter times;
-
-    public TimingAdviceText(Page page, ZoneId zone) {
-        this.page = page;
-        times = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(zone);
-    }
 
     public String text(TimingAdviceView advice) {
         return table(advice) + "\n"
@@ -33,21 +23,19 @@ public final class TimingAdviceText {
         var table = new Table("NODE", "MEASURED", "ROUND TRIP", "PAUSE", "GUARD LATE", "LONGEST DELAY");
         advice.nodes()
                 .forEach((node, delays) -> table.row(
-                        Table.cell(node.value()),
-                        Table.cell(DurationText.text(delays.measuredMillis())),
+                        node.value(),
+                        DurationText.text(delays.measuredMillis()),
                         millis(delays.roundTripMillis()),
                         millis(delays.pauseMillis()),
                         millis(delays.guardLateMillis()),
-                        Table.cell(
-                                delays.delayMillis() == 0
-                                        ? "-"
-                                        : delays.delayMillis() + " ms at "
-                                                + times.format(Instant.ofEpochMilli(delays.delayAtMillis())))));
+                        delays.delayMillis() == 0
+                                ? "-"
+                                : delays.delayMillis() + " ms at " + Document.time(delays.delayAtMillis(), zone)));
         return table.text(page);
     }
 
-    private static Table.Cell millis(long millis) {
-        return Table.cell(millis == 0 ? "-" : millis + " ms");
+    private static String millis(long millis) {
+        return millis == 0 ? "-" : millis + " ms";
     }
 
     private static List<String> sentences(TimingAdviceView advice) {

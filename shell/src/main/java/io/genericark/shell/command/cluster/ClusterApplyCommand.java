@@ -71,10 +71,7 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
         }
         plans.warn(snapshot, changes);
         if (changes.interrupts() && !yes) {
-            if (!ark().console().confirms("Continue?")) {
-                tell("nothing was done");
-                return Exit.FAILED.code();
-            }
+            plans().ask("Continue?");
             requireUnchanged(changes, wanted);
         }
         return plans.make(snapshot, changes, wait);

@@ -40,9 +40,8 @@ public final class ClusterCommand extends Subcommand {
         var question =
                 "A new cluster starts empty: you must create all resources again. Nodes that still have the state of"
                         + " the old cluster do not join it. Form a new cluster?";
-        if (!yes && !ark().console().confirms(question)) {
-            tell("nothing was done");
-            return Exit.FAILED.code();
+        if (!yes) {
+            plans().ask(question);
         }
         var done = ark().node().formCluster();
         print(

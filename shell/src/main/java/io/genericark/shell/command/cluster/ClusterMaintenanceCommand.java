@@ -29,7 +29,7 @@ final class ClusterMaintenanceCommand extends Subcommand implements Callable<Int
     /** Of the resources and not of the nodes: nodes in maintenance keep each other from restarting, and start nothing. */
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
         var wanted = onOff == OnOff.ON ? Monitoring.MAINTENANCE : Monitoring.ON;
         var commands = new ArrayList<Command>();
@@ -45,14 +45,12 @@ final class ClusterMaintenanceCommand extends Subcommand implements Callable<Int
                 ? "all resources are in maintenance. To end it: ark cluster maintenance off"
                 : "all resources are monitored";
         if (commands.isEmpty()) {
-            return new CommandSubmitter(ark()).unchanged(already.isEmpty() ? "there are no resources" : done);
+            return submitter().unchanged(already.isEmpty() ? "there are no resources" : done);
         }
         if (onOff == OnOff.ON && !already.isEmpty()) {
-            ark().tell(Message.of(
-                    "note: in maintenance already: {}. ark cluster maintenance off ends that, too", Names.of(already)));
+            tell("note: in maintenance already: {}. ark cluster maintenance off ends that, too", Names.of(already));
         }
         var wait = WaitOptions.atMost(Duration.ofMillis(CommandSubmitter.SUBMIT_MILLIS));
-        return new CommandSubmitter(ark())
-                .all(commands, Message.of("repeat the command"), wait, _ -> new Progress.Done(done));
+        return submitter().all(commands, Message.of("repeat the command"), wait, _ -> new Progress.Done(done));
     }
 }

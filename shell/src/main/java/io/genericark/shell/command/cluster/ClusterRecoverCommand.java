@@ -10,7 +10,6 @@ import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.RecoveryView;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
@@ -41,12 +40,8 @@ final class ClusterRecoverCommand extends Subcommand implements Callable<Integer
         }
         tell(shown.stripTrailing());
         var others = String.join(", ", view.dropped());
-        var refused = yes
-                ? Optional.<Exit>empty()
-                : plans().ask(say(
-                        "If another node still runs, services run twice. Are these machines off: {}?", others));
-        if (refused.isPresent()) {
-            return refused.get().code();
+        if (!yes) {
+            plans().ask(say("If another node still runs, services run twice. Are these machines off: {}?", others));
         }
         recover(plan);
         var done = Message.of(

@@ -114,9 +114,8 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         tell(backup, kits, wanted);
         tell(plans.text(changes).stripTrailing());
         plans.warn(snapshot, changes);
-        if (!yes && !ark().console().confirms("Restore this cluster?")) {
-            tell("nothing was done");
-            return Exit.FAILED.code();
+        if (!yes) {
+            plans().ask("Restore this cluster?");
         }
         install(kits, wanted);
         var now = snapshot();

@@ -6,7 +6,6 @@ import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeRole;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
@@ -45,13 +44,13 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
         except.forEach(node -> Lookup.node(snapshot, node));
         var state = snapshot.state();
         var start = ClusterStop.start(state, except, snapshot.nowMillis());
         if (start.commands().isEmpty()) {
-            return new CommandSubmitter(ark())
+            return submitter()
                     .unchanged(
                             "the cluster is not stopped. To start a resource that was stopped: ark resource start TAG");
         }
@@ -59,18 +58,17 @@ final class ClusterStartCommand extends Subcommand implements Callable<Integer> 
                 .filter(node -> node.role() == NodeRole.VOTER
                         && node.presence() != MembershipState.JOINED
                         && !except.contains(node.id()))
-                .forEach(node ->
-                        ark().tell(Message.of("warning: {} does not run, so no service starts there", node.id())));
+                .forEach(node -> tell("warning: {} does not run, so no service starts there", node.id()));
         var rest = rest(start.held());
         if (!start.held().isEmpty()) {
             // said beforehand, because a command that is killed says nothing
-            ark().tell(Message.of(
+            tell(
                     "note: held back until all nodes are online: {}. If this command is interrupted: {}",
                     Names.of(start.held()),
-                    rest));
+                    rest);
         }
         var services = ClusterStop.services(state, Hierarchies.all(state));
-        return new CommandSubmitter(ark()).all(start.commands(), Message.of(rest), wait, now -> started(now, services));
+        return submitter().all(start.commands(), Message.of(rest), wait, now -> started(now, services));
     }
 
     private String rest(List<Tag> held) {

@@ -16,7 +16,6 @@ import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.dryrun.ClusterStop;
 import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.render.PlanText;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Names;
@@ -42,29 +41,26 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var commands = ClusterStop.stop(snapshot.state());
         var stops = Plans.steps(snapshot, commands).stream()
                 .filter(step -> step.kind() == Step.Kind.REMOVE)
                 .toList();
         requireProtected(snapshot);
         if (!yes && !stops.isEmpty()) {
-            ark().tell(PlanText.of(stops, ark().console().page()).stripTrailing());
-            var refused = new Plans(ark()).ask("Stop all services?");
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
-            commands = ClusterStop.stop(ark().node().snapshot().state()); // owners may have changed meanwhile
+            tell(PlanText.of(stops, page()).stripTrailing());
+            plans().ask("Stop all services?");
+            commands = ClusterStop.stop(snapshot().state()); // owners may have changed meanwhile
         }
         var drained = snapshot.state().nodes().values().stream()
                 .filter(node -> node.role() == NodeRole.VOTER && node.mode() == NodeMode.STANDBY)
                 .map(node -> node.id().value())
                 .toList();
         if (!drained.isEmpty() && !commands.isEmpty() && !snapshot.state().has(Feature.EXPLICIT_MODES)) {
-            ark().tell(Message.of(
+            tell(
                     "note: in standby already: {}. To keep that when you start again: ark cluster start --except {}",
                     Names.of(drained),
-                    String.join(",", drained)));
+                    String.join(",", drained));
         }
         return CommandSubmitter.afterReview(ark())
                 .all(
@@ -77,12 +73,10 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
     /** Only its own node could stop such a service. */
     private static void requireProtected(ClusterSnapshot snapshot) {
         for (var hierarchy : Hierarchies.withPlacement(snapshot.state(), each -> each.phase() == Phase.UNPROTECTED)) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{}\nNothing was done.",
-                            ServiceProblems.unprotected(snapshot.view(), hierarchy.name())
-                                    .message()));
+            throw Exit.REFUSED.failure(
+                    "{}\nNothing was done.",
+                    ServiceProblems.unprotected(snapshot.view(), hierarchy.name())
+                            .message());
         }
     }
 

@@ -5,7 +5,6 @@ import io.genericark.core.command.Command.FinishUpgrade;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.session.Exit;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -34,9 +33,8 @@ final class ClusterUpgradeCommand extends Subcommand implements Callable<Integer
         var snapshot = snapshot();
         skipped.forEach(node -> Lookup.node(snapshot, node));
         var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
-        if (!yes && !ark().console().confirms(question)) {
-            tell("nothing was done");
-            return Exit.FAILED.code();
+        if (!yes) {
+            plans().ask(question);
         }
         // the node knows the level, and whether all nodes read it
         return submitter().now(new FinishUpgrade(0, new TreeSet<>(skipped)));

@@ -71,9 +71,8 @@ public final class StoreCommand extends Subcommand {
         plans().warn(snapshot, List.of(command));
         var question =
                 "Without the store, all services stop when one of the two nodes fails. Remove " + present.place() + "?";
-        if (!yes && !ark().console().confirms(question)) {
-            tell("nothing was done");
-            return Exit.FAILED.code();
+        if (!yes) {
+            plans().ask(question);
         }
         return submitter().now(command);
     }

@@ -10,6 +10,7 @@ import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.dryrun.SwitchoverPlan;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.session.CommandFailure;
+import io.genericark.shell.session.DeclinedException;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.QuorumView;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /** Shows the effects of commands, and asks before they interrupt service. A plan that cannot happen is a {@link CommandFailure}. */
 public record Plans(Ark ark) {
@@ -186,13 +186,13 @@ public record Plans(Ark ark) {
         return isEmpty ? Exit.OK.code() : Exit.HAS_CHANGES.code();
     }
 
-    /** If the command takes something out of service, shows the plan and asks; an exit code if the answer is no. */
-    public Optional<Exit> confirm(ClusterSnapshot snapshot, Command command) {
-        return confirm(snapshot, List.of(command));
+    /** If the command takes something out of service, shows the plan and {@linkplain #ask asks}. */
+    public void confirm(ClusterSnapshot snapshot, Command command) {
+        confirm(snapshot, List.of(command));
     }
 
     /** The same for commands that belong together. */
-    public Optional<Exit> confirm(ClusterSnapshot snapshot, List<Command> commands) {
+    public void confirm(ClusterSnapshot snapshot, List<Command> commands) {
         var steps = steps(snapshot, commands);
         var moves = new VipMoves(ark);
         var writes = new ArrayList<VipMoves.Write>();
@@ -201,46 +201,37 @@ public record Plans(Ark ark) {
                 writes.addAll(moves.check(snapshot, move));
             }
         }
-        return confirm(snapshot, commands, steps, writes);
+        confirm(snapshot, commands, steps, writes);
     }
 
     /** The same for a command whose writes in AWS the caller has checked. */
-    public Optional<Exit> confirm(ClusterSnapshot snapshot, Command command, List<VipMoves.Write> writes) {
-        return confirm(snapshot, List.of(command), steps(snapshot, command), writes);
+    public void confirm(ClusterSnapshot snapshot, Command command, List<VipMoves.Write> writes) {
+        confirm(snapshot, List.of(command), steps(snapshot, command), writes);
     }
 
-    private Optional<Exit> confirm(
+    private void confirm(
             ClusterSnapshot snapshot, List<Command> commands, List<Step> steps, List<VipMoves.Write> writes) {
-        if (steps.stream().noneMatch(s -> s.kind() == Step.Kind.REMOVE)) {
-            return Optional.empty();
+        if (steps.stream().anyMatch(s -> s.kind() == Step.Kind.REMOVE)) {
+            ark.tell((PlanText.of(steps, ark.page()) + new VipMoves(ark).text(writes)).stripTrailing());
+            warn(snapshot, commands);
+            ask("Continue?");
         }
-        ark.tell((PlanText.of(steps, ark.page()) + new VipMoves(ark).text(writes)).stripTrailing());
-        warn(snapshot, commands);
-        return ask("Continue?");
     }
 
-    /** Asks before a command that only an operator can vouch for, unless it changes nothing; an exit code if the answer is no. */
-    Optional<Exit> confirm(ClusterSnapshot snapshot, Command command, String question) {
-        if (ark.console().canAsk() && steps(snapshot, command).isEmpty()) {
-            return Optional.empty();
-        }
-        warn(snapshot, List.of(command));
-        return ask(question);
-    }
-
-    /** Submits such a command after the question; returns the exit code. */
+    /** Submits a command that only an operator can vouch for. Asks first, unless it changes nothing. Returns the exit code. */
     public int vouched(ClusterSnapshot snapshot, Command command, boolean yes, String question) {
-        var refused = yes ? Optional.<Exit>empty() : confirm(snapshot, command, question);
-        return refused.isPresent() ? refused.get().code() : new CommandSubmitter(ark).now(command);
+        if (!yes && !(ark.console().canAsk() && steps(snapshot, command).isEmpty())) {
+            warn(snapshot, List.of(command));
+            ask(question);
+        }
+        return new CommandSubmitter(ark).now(command);
     }
 
-    /** An exit code if the answer is no. */
-    public Optional<Exit> ask(String question) {
-        if (ark.console().confirms(question)) {
-            return Optional.empty();
+    /** Ends the command unless the answer is yes. */
+    public void ask(String question) {
+        if (!ark.console().confirms(question)) {
+            throw new DeclinedException();
         }
-        ark.tell("nothing was done");
-        return Optional.of(Exit.FAILED);
     }
 
     private static String unchanged(ClusterSnapshot snapshot, Command command) {

@@ -4,7 +4,6 @@ import io.genericark.core.Message;
 import io.genericark.core.command.Command.CancelDrill;
 import io.genericark.core.drill.Drills;
 import io.genericark.shell.command.common.Ark;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.render.DrillText;
@@ -30,12 +29,10 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
     public Integer call() {
         var snapshot = ark().node().bareSnapshot();
         var drills = snapshot.state().drills().all().stream().map(DrillView::of).toList();
-        ark().print(
-                        () -> ark().banner(snapshot) + text(ark()).list(drills),
-                        () -> Json.document("ark.drills/1", snapshot, "drills", drills),
-                        () -> drills.stream()
-                                .map(each -> Long.toString(each.id()))
-                                .toList());
+        print(
+                () -> banner(snapshot) + text(ark()).list(drills),
+                () -> Json.document("ark.drills/1", snapshot, "drills", drills),
+                () -> drills.stream().map(each -> Long.toString(each.id())).toList());
         return Exit.OK.code();
     }
 
@@ -48,11 +45,9 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
         var snapshot = ark().node().bareSnapshot();
         var drills = snapshot.state().drills();
         var drill = drills.find(id == null ? drills.lastId() : id)
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.NOT_FOUND,
-                        Message.of(
-                                "there is no such drill among the last {}. Next: ark drill; for older ones: ark history",
-                                Drills.MOST)));
+                .orElseThrow(() -> Exit.NOT_FOUND.failure(
+                        "there is no such drill among the last {}. Next: ark drill; for older ones: ark history",
+                        Drills.MOST));
         var view = DrillView.of(drill);
         var cluster = snapshot.state().cluster();
         print(
@@ -61,7 +56,7 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
                 view,
                 () -> html
                         ? text(ark()).html(cluster, view)
-                        : ark().banner(snapshot) + text(ark()).report(cluster, view));
+                        : banner(snapshot) + text(ark()).report(cluster, view));
         return Exit.OK.code();
     }
 
@@ -78,7 +73,7 @@ public final class DrillCommand extends Subcommand implements Callable<Integer> 
                     @Nullable
                     Long id) {
         var state = ark().node().bareSnapshot().state();
-        return new CommandSubmitter(ark()).now(CancelDrill.of(state, id == null ? onlyOpen(state.drills()) : id));
+        return submitter().now(CancelDrill.of(state, id == null ? onlyOpen(state.drills()) : id));
     }
 
     private static long onlyOpen(Drills drills) {

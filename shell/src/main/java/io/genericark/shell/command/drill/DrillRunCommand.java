@@ -127,7 +127,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         requireNoSwitchoverDue(snapshot, plan);
         var degradation = DrillProblems.degradation(state, plan.warnings());
         if (degradation.isPresent() && !plan.isScheduled()) {
-            throw new CommandFailure(Exit.REFUSED, degradation.get());
+            throw Exit.REFUSED.failure(degradation.get());
         }
         var resolved = DrillChecks.resolved(state, plan);
         var text = DrillCommand.text(ark()).plan(state, resolved);
@@ -136,10 +136,9 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
                     ark(), snapshot, DrillView.of(Drill.requested(0, resolved, "", new TreeSet<>())), () -> text);
             return Exit.HAS_CHANGES.code();
         }
-        ark().tell(text.stripTrailing());
-        var declined = yes ? Optional.<Exit>empty() : new Plans(ark()).ask("Continue?");
-        if (declined.isPresent()) {
-            return declined.get().code();
+        tell(text.stripTrailing());
+        if (!yes) {
+            plans().ask("Continue?");
         }
         if (noWait || plan.isScheduled()) {
             return CommandSubmitter.afterReview(ark()).now(start);
@@ -148,7 +147,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         try {
             return watch(start.seen());
         } catch (InterruptedException e) {
-            ark().tell("stopped waiting; the drill continues. Next: ark drill report, or: ark drill cancel");
+            tell("stopped waiting; the drill continues. Next: ark drill report, or: ark drill cancel");
             throw e;
         }
     }
@@ -162,24 +161,21 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
         state.policies().switchovers().forEach((moved, due) -> {
             var aborts = members.contains(moved) || !state.has(Feature.DRILLS_GIVE_BACK);
             if (aborts && due.waits() && due.atMillis() >= from && due.atMillis() <= until) {
-                throw new CommandFailure(
-                        Exit.REFUSED,
-                        Message.of(
-                                "{} will move to {} at {}, which would abort the drill. Next: choose another time, or: ark switchover {} --cancel",
-                                moved,
-                                due.to(),
-                                due.time(),
-                                moved));
+                throw Exit.REFUSED.failure(
+                        "{} will move to {} at {}, which would abort the drill. Next: choose another time, or: ark switchover {} --cancel",
+                        moved,
+                        due.to(),
+                        due.time(),
+                        moved);
             }
         });
     }
 
     private DrillPlan plan() {
         if (window != null && at == null) {
-            throw new CommandFailure(Exit.USAGE, "--window needs --at");
+            throw Exit.USAGE.failure("--window needs --at");
         }
-        var now = Instant.ofEpochMilli(ark().console().time().nowMillis())
-                .atZone(ark().console().time().zone());
+        var now = Instant.ofEpochMilli(nowMillis()).atZone(zone());
         var plan = new DrillPlan(
                 tag,
                 cases.isEmpty()
@@ -196,11 +192,10 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
                                 .toMillis(),
                 force ? DrillPlan.NodeWarnings.IGNORE : DrillPlan.NodeWarnings.REFUSE);
         if (to != null && !plan.cases().contains(DrillCase.SWITCHOVER)) {
-            throw new CommandFailure(
-                    Exit.USAGE, "--to needs the case switchover; after a fault, the cluster chooses the node");
+            throw Exit.USAGE.failure("--to needs the case switchover; after a fault, the cluster chooses the node");
         }
         plan.problem().ifPresent(problem -> {
-            throw new CommandFailure(Exit.USAGE, problem);
+            throw Exit.USAGE.failure(problem);
         });
         return plan;
     }
@@ -228,8 +223,7 @@ final class DrillRunCommand extends Subcommand implements Callable<Integer> {
                 line.show(progress(snapshot.orElseThrow().state(), run.get()), informed - began);
             } else if (time.nowMillis() - informed > timeout.toMillis()) {
                 line.end();
-                throw new CommandFailure(
-                        Exit.WAITED_TOO_LONG,
+                throw Exit.WAITED_TOO_LONG.failure(
                         "this node does not know how the drill stands. Next, on another node: ark drill report");
             }
             time.pause(CHECK_EVERY_MILLIS);

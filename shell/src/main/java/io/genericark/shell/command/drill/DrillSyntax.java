@@ -60,6 +60,6 @@ final class DrillSyntax {
     }
 
     private static CommandFailure usage(Message problem) {
-        return new CommandFailure(Exit.USAGE, problem);
+        return Exit.USAGE.failure(problem);
     }
 }

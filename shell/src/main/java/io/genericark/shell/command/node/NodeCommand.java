@@ -52,28 +52,28 @@ import picocli.CommandLine.Parameters;
 public final class NodeCommand extends Subcommand {
     @Command(name = "list", description = "Lists the nodes.")
     int list() {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var status = StatusView.of(snapshot);
         var console = ark().console();
-        ark().print(
-                        () -> ark().banner(snapshot) + new StatusText(status, console.page()).nodes(),
-                        () -> Json.document("ark.nodes/1", snapshot, "nodes", status.nodes()),
-                        () -> status.nodes().stream().map(NodeRow::node).toList());
+        print(
+                () -> banner(snapshot) + new StatusText(status, console.page()).nodes(),
+                () -> Json.document("ark.nodes/1", snapshot, "nodes", status.nodes()),
+                () -> status.nodes().stream().map(NodeRow::node).toList());
         return Exit.OK.code();
     }
 
     @Command(name = "show", description = "Shows everything known about a node.")
     int show(@Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node) {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         Lookup.node(snapshot, node);
         var row = StatusView.of(snapshot).nodes().stream()
                 .filter(n -> n.node().equals(node.value()))
                 .findFirst()
                 .orElseThrow();
-        ark().print(
-                        () -> ark().banner(snapshot) + NodeText.of(snapshot, row),
-                        () -> Json.document("ark.node/1", snapshot, "shown", row),
-                        () -> List.of(row.node()));
+        print(
+                () -> banner(snapshot) + NodeText.of(snapshot, row),
+                () -> Json.document("ark.node/1", snapshot, "shown", row),
+                () -> List.of(row.node()));
         return Exit.OK.code();
     }
 
@@ -84,15 +84,12 @@ public final class NodeCommand extends Subcommand {
             @Mixin WaitOptions wait)
             throws InterruptedException {
         var command = new SetMode(node, NodeMode.STANDBY);
-        var before = ark().node().snapshot();
+        var before = snapshot();
         var writes = new VipMoves(ark()).checkStandby(before, node, Plans.afterMoves(before, command));
         if (!yes) {
-            var refused = new Plans(ark()).confirm(before, command, writes);
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            plans().confirm(before, command, writes);
         }
-        return new CommandSubmitter(ark()).service(command, wait, snapshot -> Progress.empty(snapshot, node));
+        return submitter().service(command, wait, snapshot -> Progress.empty(snapshot, node));
     }
 
     @Command(name = "resume", description = "Lets a node in standby run resources again.")
@@ -143,7 +140,7 @@ public final class NodeCommand extends Subcommand {
             };
         }
         return switch (onOff) {
-            case ON -> new CommandSubmitter(ark()).applied(new SetMode(node, NodeMode.MAINTENANCE));
+            case ON -> submitter().applied(new SetMode(node, NodeMode.MAINTENANCE));
             case OFF -> end(ark(), node, NodeMode.MAINTENANCE);
         };
     }
@@ -156,10 +153,9 @@ public final class NodeCommand extends Subcommand {
     int confirmLost(
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var command = new ConfirmLost(node, Lookup.node(snapshot, node).incarnation(), "an operator");
-        return new Plans(ark())
-                .vouched(
+        return plans().vouched(
                         snapshot,
                         command,
                         yes,
@@ -175,11 +171,11 @@ public final class NodeCommand extends Subcommand {
             @Parameters(paramLabel = "NODE", completionCandidates = NodeNames.class) NodeId node,
             @Parameters(paramLabel = "TAG", arity = "0..1", completionCandidates = TagNames.class) @Nullable Tag tag,
             @Option(names = "--yes", description = "do not ask") boolean yes) {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         var known = Lookup.node(snapshot, node);
         var left = tag == null ? ReleaseConfirmations.left(snapshot.state(), known) : new TreeSet<>(Set.of(tag));
         var question = "If any part of " + (left.isEmpty() ? "it" : Names.of(left)) + " still runs on " + node
                 + ", two nodes will run it at the same time. Are you sure it is stopped there?";
-        return new Plans(ark()).vouched(snapshot, new ConfirmReleased(node, known.incarnation(), left), yes, question);
+        return plans().vouched(snapshot, new ConfirmReleased(node, known.incarnation(), left), yes, question);
     }
 }

@@ -1,12 +1,10 @@
 package io.genericark.shell.command.node;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
@@ -14,7 +12,6 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
@@ -41,7 +38,7 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         Lookup.node(snapshot, node);
         var command = new SetMode(node, NodeMode.STANDBY);
         var services = Hierarchies.all(snapshot.state()).stream()
@@ -56,26 +53,21 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
                 tag -> requireSuccessor(snapshot, tag, after.placementOf(tag).owner()));
         var writes = new VipMoves(ark()).checkLeaving(snapshot, node, after);
         if (!yes) {
-            var refused = new Plans(ark()).confirm(snapshot, command, writes);
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            plans().confirm(snapshot, command, writes);
         }
-        return new CommandSubmitter(ark()).service(command, wait, now -> Progress.drained(now, node, services));
+        return submitter().service(command, wait, now -> Progress.drained(now, node, services));
     }
 
     /** A node that has just died counts as lost only when a majority has noticed it. */
     private void requireSuccessor(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId next) {
         if (next == null || next.equals(node) || !snapshot.isHeard(next)) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "{} would not move from {} to a running node, so nothing was done. Next: ark why {}; to go ahead"
-                                    + " anyway: ark node standby {}",
-                            tag,
-                            node,
-                            tag,
-                            node));
+            throw Exit.REFUSED.failure(
+                    "{} would not move from {} to a running node, so nothing was done. Next: ark why {}; to go ahead"
+                            + " anyway: ark node standby {}",
+                    tag,
+                    node,
+                    tag,
+                    node);
         }
     }
 }

@@ -34,10 +34,7 @@ final class NodeFenceCommand extends Subcommand implements Callable<Integer> {
         if (!yes) {
             var steps = Simulations.lose(snapshot, node);
             tell(PlanText.of(steps, page()).stripTrailing());
-            var refused = plans().ask(say("Power {} off?", node));
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            plans().ask(say("Power {} off?", node));
         }
         ark().node().fence(node);
         print(

@@ -8,7 +8,6 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
-import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.NodeChangeView;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -42,9 +41,8 @@ final class NodeRemoveCommand extends Subcommand implements Callable<Integer> {
         plans().requireHarmless(now, List.of(command));
         new VipMoves(ark()).checkLeaving(now, node, Plans.afterMoves(now, command));
         var question = "The resources on " + node + " move to other nodes, and ark stops there. Remove " + node + "?";
-        if (!yes && !ark().console().confirms(question)) {
-            tell("nothing was done");
-            return Exit.FAILED.code();
+        if (!yes) {
+            plans().ask(question);
         }
         return CommandSubmitter.afterReview(ark())
                 .service(command, wait, snapshot -> NodeChangeView.removed(snapshot, node));

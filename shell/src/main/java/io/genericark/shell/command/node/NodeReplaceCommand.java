@@ -79,10 +79,7 @@ final class NodeReplaceCommand extends Subcommand implements Callable<Integer> {
             return finish(replace, inheritance);
         }
         if (isMember && !yes) {
-            var refused = plans().ask(say("{} is a node of the cluster already. Let it replace {}?", node, old));
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            plans().ask(say("{} is a node of the cluster already. Let it replace {}?", node, old));
         }
         prepare(new AddNode(node, leaving.role(), address, new TreeMap<>(), null), inheritance);
         return finish(new RemoveNode(old), inheritance);

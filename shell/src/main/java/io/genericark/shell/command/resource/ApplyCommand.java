@@ -1,14 +1,11 @@
 package io.genericark.shell.command.resource;
 
-import io.genericark.core.Message;
 import io.genericark.core.command.Command.Switchover;
-import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.dryrun.SwitchoverPlan;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.Progress;
 import java.util.List;
@@ -33,25 +30,22 @@ public final class ApplyCommand extends Subcommand implements Callable<Integer> 
 
     @Override
     public Integer call() throws InterruptedException {
-        var snapshot = ark().node().snapshot();
+        var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
         var command = SwitchoverPlan.commandOf(snapshot.state(), id, "")
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.NOT_FOUND,
-                        Message.of("{} is not a plan of this cluster. Next: ark switchover TAG --to NODE --plan", id)));
+                .orElseThrow(() -> Exit.NOT_FOUND.failure(
+                        "{} is not a plan of this cluster. Next: ark switchover TAG --to NODE --plan", id));
         if (!Plans.of(snapshot, command).id().equals(id)) {
-            throw new CommandFailure(
-                    Exit.REFUSED,
-                    Message.of(
-                            "plan {} is out of date: it was carried out, or the cluster has changed. Nothing was done. Next:"
-                                    + " ark switchover {} --to {} --plan",
-                            id,
-                            command.tag(),
-                            command.to()));
+            throw Exit.REFUSED.failure(
+                    "plan {} is out of date: it was carried out, or the cluster has changed. Nothing was done. Next:"
+                            + " ark switchover {} --to {} --plan",
+                    id,
+                    command.tag(),
+                    command.to());
         }
         new VipMoves(ark()).check(snapshot, command);
-        new Plans(ark()).warn(snapshot, List.of(command));
-        return new CommandSubmitter(ark())
+        plans().warn(snapshot, List.of(command));
+        return submitter()
                 .service(
                         new Switchover(command.tag(), command.to(), reason, command.overlook()),
                         wait,

@@ -10,7 +10,6 @@ import io.genericark.core.rules.FailoverLimits;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Plans;
-import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import java.util.ArrayList;
@@ -27,8 +26,7 @@ final class BestTarget {
         var state = snapshot.state();
         var placement = state.placementOf(tag);
         if (placement.owner() == null) {
-            throw new CommandFailure(
-                    Exit.REFUSED, Message.of("{} is not in service; start it: ark restore {}", tag, tag));
+            throw Exit.REFUSED.failure("{} is not in service; start it: ark restore {}", tag, tag);
         }
         var hierarchy = Hierarchies.of(state, tag);
         var able = new ArrayList<NodeId>();
@@ -43,13 +41,11 @@ final class BestTarget {
         }
         return able.stream()
                 .min(Candidates.bestFirst(state, hierarchy))
-                .orElseThrow(() -> new CommandFailure(
-                        Exit.REFUSED,
-                        Message.of(
-                                "no other node can take {} ({}). Nothing was done. Next: ark why {}, or name the node: --to NODE",
-                                tag,
-                                Message.joined(obstacles),
-                                tag)));
+                .orElseThrow(() -> Exit.REFUSED.failure(
+                        "no other node can take {} ({}). Nothing was done. Next: ark why {}, or name the node: --to NODE",
+                        tag,
+                        Message.joined(obstacles),
+                        tag));
     }
 
     /** The request overrules {@code failover=ask} and {@code notify}. To leave its site, the operator has to name the node. */

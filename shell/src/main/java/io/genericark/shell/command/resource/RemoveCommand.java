@@ -34,10 +34,7 @@ public sealed class RemoveCommand extends Subcommand implements Callable<Integer
     public Integer call() throws InterruptedException {
         var command = new Remove(tag);
         if (!yes) {
-            var refused = plans().confirm(snapshot(), command);
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            plans().confirm(snapshot(), command);
         }
         return submitter().service(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
     }

@@ -53,10 +53,7 @@ final class ResourceDependCommand extends Subcommand implements Callable<Integer
                 startChild(snapshot, owner);
             } else if (!yes) {
                 tell("{} starts on {}. If that fails, {} stops there, too", child, owner, parent);
-                var refused = plans().ask("Continue?");
-                if (refused.isPresent()) {
-                    return refused.get().code();
-                }
+                plans().ask("Continue?");
             }
         }
         return submitter().now(depend);

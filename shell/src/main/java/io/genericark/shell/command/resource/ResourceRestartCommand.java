@@ -38,10 +38,7 @@ final class ResourceRestartCommand extends Subcommand implements Callable<Intege
         }
         var command = new Restart(tag);
         if (!yes) {
-            var refused = plans().confirm(snapshot, command);
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            plans().confirm(snapshot, command);
         }
         var owner = snapshot.state().placementOf(tag).owner();
         var services = Hierarchies.wantedRoots(snapshot.state(), Hierarchies.of(snapshot.state(), tag));

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -93,9 +92,8 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
         var changes =
                 amendments.stream().map(amendment -> amendment.of(snapshot)).toList();
         var restart = now && isRestartNeeded(snapshot, changes);
-        var refused = confirm(snapshot, changes, restart);
-        if (refused.isPresent()) {
-            return refused.get().code();
+        if (restart || changes.stream().anyMatch(Command.SetColocation.class::isInstance)) {
+            confirm(snapshot, changes, restart);
         }
         var submitter = submitter();
         for (var amendment : amendments) {
@@ -162,18 +160,15 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
     }
 
     /** Fails before anything is changed if the restart is impossible. Other neighbours may stop the resource, too. */
-    private Optional<Exit> confirm(ClusterSnapshot snapshot, List<Command> changes, boolean restart) {
-        if (!restart && changes.stream().noneMatch(Command.SetColocation.class::isInstance)) {
-            return Optional.empty();
-        }
+    private void confirm(ClusterSnapshot snapshot, List<Command> changes, boolean restart) {
         var all = new ArrayList<>(changes);
         if (restart) {
             all.add(new Command.Restart(tag));
         }
         if (yes) {
-            Plans.steps(snapshot, all);
-            return Optional.empty();
+            Plans.requirePossible(snapshot, all);
+        } else {
+            plans().confirm(snapshot, all);
         }
-        return plans().confirm(snapshot, all);
     }
 }

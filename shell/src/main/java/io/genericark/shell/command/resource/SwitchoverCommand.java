@@ -102,10 +102,7 @@ public sealed class SwitchoverCommand extends Subcommand implements Callable<Int
         if (yes) {
             new VipMoves(ark()).check(ark().node().snapshot(), command);
         } else {
-            var refused = new Plans(ark()).confirm(ark().node().snapshot(), command);
-            if (refused.isPresent()) {
-                return refused.get().code();
-            }
+            new Plans(ark()).confirm(ark().node().snapshot(), command);
         }
         return new CommandSubmitter(ark())
                 .service(command, wait, snapshot -> Progress.toService(snapshot, moved(snapshot), to));

@@ -1,11 +1,10 @@
 package io.genericark.shell.command.status;
 
-import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
+import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.PlacesText;
 import io.genericark.shell.render.StatusText;
@@ -25,14 +24,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = "Shows quorum, nodes, resources and problems. Exit code 3 if there are problems.")
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends Subcommand implements Callable<Integer> {
     /** The order of the rows. */
     enum By {
         NODE,
         RESOURCE
     }
-
-    private final Ark ark;
 
     @Parameters(
             paramLabel = "TAG",
@@ -55,21 +52,17 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--nagios", description = "print one line, with the exit codes of a monitoring plugin: 0, 1, 2, 3")
     private boolean nagios;
 
-    StatusCommand(Ark ark) {
-        this.ark = ark;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (nagios) {
-            return new Nagios(ark).call(() -> view(ark.node().snapshot()));
+            return new Nagios(ark()).call(() -> view(snapshot()));
         }
         while (every != null) {
-            show(ark.console().page().clear());
-            if (ark.console().out().checkError()) {
+            show(page().clear());
+            if (ark().console().out().checkError()) {
                 return Exit.OK.code();
             }
-            ark.console().time().pause(every.toMillis());
+            ark().console().time().pause(every.toMillis());
         }
         return show("").code();
     }
@@ -77,17 +70,17 @@ public final class StatusCommand implements Callable<Integer> {
     private Exit show(String before) throws InterruptedException {
         ClusterSnapshot snapshot;
         try {
-            snapshot = ark.node().snapshot();
+            snapshot = snapshot();
         } catch (CommandFailure unreachable) {
             if (every == null) {
                 throw unreachable;
             }
-            ark.console().out().print(before);
-            ark.tell(Message.of("ark: {}", unreachable.message()));
+            ark().console().out().print(before);
+            tell("ark: {}", unreachable.message());
             return unreachable.exit();
         }
-        var status = view(snapshot.withChecks(ark.node().checksElsewhere(snapshot)));
-        ark.print(
+        var status = view(snapshot.withChecks(ark().node().checksElsewhere(snapshot)));
+        print(
                 () -> before + text(snapshot, status),
                 () -> Json.document("ark.status/1", status),
                 () -> List.of(status.health().name().toLowerCase(Locale.ROOT).replace('_', '-')));
@@ -107,7 +100,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private String text(ClusterSnapshot snapshot, StatusView status) {
-        var page = ark.console().page();
+        var page = page();
         var text = new StatusText(status, page);
         if (by == null) {
             return text.text();

@@ -4,7 +4,7 @@ import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.Subcommand;
-import io.genericark.shell.render.VipText;
+import io.genericark.shell.render.Table;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.ResourceRow;
@@ -35,15 +35,19 @@ public final class VipCommand extends Subcommand {
                 .map(r -> new Vip(r.tag(), address(snapshot, r), r.kit(), r.state(), r.on()))
                 .toList();
         print(
-                () -> banner(snapshot)
-                        + VipText.list(
-                                vips.stream()
-                                        .map(v -> List.of(v.tag(), v.vip(), v.kit(), v.state(), v.on()))
-                                        .toList(),
-                                page()),
+                () -> banner(snapshot) + table(vips),
                 () -> Json.document("ark.vips/1", snapshot, "vips", vips),
                 () -> vips.stream().map(Vip::tag).toList());
         return Exit.OK.code();
+    }
+
+    private String table(List<Vip> vips) {
+        if (vips.isEmpty()) {
+            return "no resource has a parameter named vip\n";
+        }
+        var table = new Table("RESOURCE", "VIP", "KIT", "STATE", "ON");
+        vips.forEach(v -> table.row(v.tag(), v.vip(), v.kit(), v.state(), v.on().isEmpty() ? "-" : v.on()));
+        return table.text(page());
     }
 
     private static String address(ClusterSnapshot snapshot, ResourceRow row) {
