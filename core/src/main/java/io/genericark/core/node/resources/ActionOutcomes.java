@@ -54,8 +54,8 @@ public final class ActionOutcomes {
             var resource = step.cluster.resources().get(tag);
             if (running != null && running.actionId() == answer.actionId() && resource != null) {
                 var result = answer.result();
-                var next = Stalls.excuse(step, resource, local, result)
-                        .orElseGet(() -> after(step, resource, local, running.action(), result));
+                var excused = Stalls.excuse(step, resource, local, result);
+                var next = excused != null ? excused : after(step, resource, local, running.action(), result);
                 step.locals.put(tag, Stalls.answered(next, running.action(), result));
             }
         });

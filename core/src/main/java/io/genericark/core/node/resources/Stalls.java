@@ -7,7 +7,7 @@ import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Time in which this node stood still, or its kit-host waited for a CPU, does not count against a service. The kit-host may answer that much
@@ -51,8 +51,8 @@ public final class Stalls {
         return running.deadlineNanos() + Math.min(running.stalledNanos(), LONGEST_NANOS);
     }
 
-    /** The resource after an action that has shown nothing; empty if the result counts. */
-    static Optional<LocalResource> excuse(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
+    /** The resource after an action that has shown nothing; null if the result counts. */
+    static @Nullable LocalResource excuse(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
         var running = local.running();
         var since = Math.min(local.excusedNanos(), step.now);
         if (running == null
@@ -60,12 +60,11 @@ public final class Stalls {
                         && result.outcome() != ActionResult.Outcome.UNANSWERED)
                 || running.stalledNanos() * PART_OF_ACTION <= step.now - running.startedNanos()
                 || (step.now - since >= LONGEST_NANOS && step.keeps(Safeguard.STALL_EXCUSE_ENDS))) {
-            return Optional.empty();
+            return null;
         }
         var why = "this node was paused or overloaded during " + running.action().word();
         var excused = local.excusedSince(since);
-        return Optional.ofNullable(
-                switch (running.action()) {
+        return switch (running.action()) {
                     case QUICK_CHECK ->
                         local.isIn() || local.state() instanceof LocalState.Silent
                                 ? ActionOutcomes.couldNotTell(step, resource, excused, why)
@@ -73,7 +72,7 @@ public final class Stalls {
                     case RESTORE -> excused.with(new LocalState.Unsure(why));
                     case RECOVER -> local.isIn() ? null : RecoveredService.interrupted(step, excused, why);
                     case REMOVE, DEEP_CHECK -> null;
-                });
+                };
     }
 
     /** A service that has answered a check may be excused again. */
