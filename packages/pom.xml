@@ -197,7 +197,7 @@
                 <require>sed</require>
                 <require>util-linux</require>
               </requires>
-              <beforeInstallation><file>rpm/pre</file></beforeInstallation>
+              <beforeInstallation><file>${project.build.directory}/rpm-pre</file></beforeInstallation>
               <afterInstallation><file>rpm/post</file></afterInstallation>
               <afterTransaction><file>rpm/posttrans</file></afterTransaction>
               <beforeRemoval><file>rpm/preun</file></beforeRemoval>

@@ -1,0 +1,162 @@
+package io.genericark.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.process.CommandRun;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The scripts of the packages, moved into a directory with stand-ins for {@code ark} and {@code systemctl}. This process is the node. */
+@Tag("ci")
+class PackageScriptsTest {
+    private static final Path PACKAGES = Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "packages");
+
+    /** As every version since 0.2.0 begins it. */
+    private static final String ANSWER =
+            "echo '{\"format\":\"ark.quorum/1\",\"cluster\":\"shop\",\"node\":\"node-a\",\"quorum\":\"%1$s\",\"voting\":{\"quorum\":\"%1$s\"}}'";
+
+    private static final String YES = ANSWER.formatted("yes");
+    private static final String NO = ANSWER.formatted("no") + "; exit 3";
+    private static final String MAINTENANCE = "node maintenance node-a on";
+    private static final String STOP = "stop ark.service";
+
+    private final Path root;
+
+    PackageScriptsTest(@TempDir Path root) {
+        this.root = root;
+    }
+
+    @BeforeEach
+    void install() throws IOException, InterruptedException {
+        for (var name : List.of("functions", "before-upgrade", "after-upgrade", "before-restart", "before-removal")) {
+            write("opt/ark/systemd/" + name, moved(Files.readString(PACKAGES.resolve("systemd/" + name))));
+        }
+        var pre = CommandRun.of(List.of(PACKAGES.resolve("rpm/make-pre").toString()), Duration.ofMinutes(1));
+        write("opt/ark/systemd/pre", moved(pre.out()));
+        Files.createDirectories(root.resolve("run/systemd/system"));
+        write("calls", "");
+        write("bin/sleep", "#!/bin/sh\n");
+        systemctlFailsAt("nothing");
+    }
+
+    private String moved(String script) {
+        return script.replaceAll("/opt/ark/|/var/lib/ark/|/run/systemd/", root + "$0");
+    }
+
+    private void write(String name, String content) throws IOException {
+        var file = root.resolve(name);
+        Files.createDirectories(file.getParent());
+        assertThat(Files.writeString(file, content).toFile().setExecutable(true))
+                .isTrue();
+    }
+
+    private void systemctlFailsAt(String verb) throws IOException {
+        write("bin/systemctl", """
+                #!/bin/sh
+                case $1 in
+                  %s) echo 'Connection timed out' >&2; exit 1 ;;
+                  list-units) echo 'ark.service loaded active running Generic ARK node' ;;
+                  list-jobs) echo '7 ark.service restart running' ;;
+                  show) echo %d ;;
+                  *) echo "$*" >>calls ;;
+                esac
+                """.formatted(verb, ProcessHandle.current().pid()));
+    }
+
+    /** @param quorumStatus what {@code ark quorum status} does */
+    private CommandRun run(String script, String quorumStatus) throws IOException, InterruptedException {
+        write("opt/ark/ark", """
+                #!/bin/sh
+                case "$1 $2" in
+                  'quorum status') %s ;;
+                  'node show') echo '{"mode":"online"}' ;;
+                  *) echo "$*" >>calls ;;
+                esac
+                """.formatted(quorumStatus));
+        var command = new ProcessBuilder("sh", "-c", "opt/ark/systemd/" + script).directory(root.toFile());
+        command.environment().put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
+        command.environment().put("MAINPID", "1");
+        var socket = root.resolve("ark.sock");
+        try (var node = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            node.bind(UnixDomainSocketAddress.of(socket));
+            return CommandRun.of(command, Duration.ofMinutes(1));
+        } finally {
+            Files.delete(socket);
+        }
+    }
+
+    private String calls() throws IOException {
+        return Files.readString(root.resolve("calls"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before-upgrade", "pre 2"})
+    void aNodeWithQuorumStopsInMaintenance(String script) throws Exception {
+        assertThat(run(script, YES).succeeded()).isTrue();
+        assertThat(calls()).containsSubsequence(MAINTENANCE + " --wait 15m", STOP);
+    }
+
+    @Test
+    void aNodeThatSaysItHasNoQuorumIsStopped() throws Exception {
+        assertThat(run("before-upgrade", NO).succeeded()).isTrue();
+        assertThat(calls()).isEqualTo(STOP + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"exit 124", "exit 8", "exit 0", "kill -9 $$", "echo Terminating due to OutOfMemoryError; exit 3"
+            })
+    void withoutAnAnswerTheUpgradeFailsAndTheNodeKeepsRunning(String quorumStatus) throws Exception {
+        var run = run("before-upgrade", quorumStatus);
+        assertThat(calls()).isEmpty();
+        assertThat(run.exitCode()).hasValue(1);
+        assertThat(run.err()).contains("does not answer", "Next: ");
+    }
+
+    @Test
+    void anEarlierNoDoesNotCountOnceTheNodeIsSilent() throws Exception {
+        assertThat(run("before-upgrade", "[ ! -e asked ] || exit 124; : >asked; " + NO)
+                        .exitCode())
+                .hasValue(1);
+        assertThat(calls()).isEmpty();
+    }
+
+    @Test
+    void theRpmDoesNotRelyOnTheInstalledScripts() throws Exception {
+        write("opt/ark/systemd/before-upgrade", "#!/bin/sh\nsystemctl stop ark.service\n");
+        assertThat(run("pre 2", "exit 124").exitCode()).hasValue(1);
+        assertThat(run("pre 1", YES).succeeded()).isTrue();
+        assertThat(calls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before-upgrade", "before-removal"})
+    void silenceOfSystemdDoesNotMeanThatNothingRuns(String script) throws Exception {
+        systemctlFailsAt("list-units");
+        assertThat(run(script, YES).exitCode()).hasValue(1);
+    }
+
+    @Test
+    void aRestartAsksAgainBeforeItGivesUpTheMaintenance() throws Exception {
+        assertThat(run("before-restart ark.service", "exit 124").err()).contains("does not answer");
+        assertThat(calls()).isEmpty();
+
+        assertThat(run("before-restart ark.service", "[ -e asked ] || { : >asked; exit 124; }; " + YES)
+                        .succeeded())
+                .isTrue();
+        assertThat(calls()).contains(MAINTENANCE);
+    }
+}
