@@ -48,7 +48,7 @@ function refusal(ctx) {
 
 /**
  * Null when it is healthy, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered', reason: string } | null}
+ * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
  */
 function trouble(ctx) {
   if (!master(ctx)) return { health: 'failed', reason: 'the master of HAProxy does not run' };
@@ -56,7 +56,7 @@ function trouble(ctx) {
     const { status } = ctx.http(ctx.param('url'), { timeout: 3000 });
     return status === 200 ? null : { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not 200` };
   } catch (e) {
-    return { health: e.message.includes('no answer within') ? 'unanswered' : 'failed', reason: e.message };
+    return { health: e.health ?? 'unknown', reason: e.message };
   }
 }
 
@@ -107,7 +107,7 @@ export function quickCheck(ctx) {
 /** No answer counts as failed here, and a configuration that the next start would refuse is a warning. */
 export function deepCheck(ctx) {
   const found = trouble(ctx);
-  if (found) return { health: 'failed', reason: found.reason };
+  if (found) return { health: found.health === 'unknown' ? 'unknown' : 'failed', reason: found.reason };
   const refused = refusal(ctx);
   return { health: 'healthy', warning: refused && `HAProxy would not start again: ${refused}` };
 }

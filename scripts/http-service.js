@@ -30,7 +30,7 @@ function running(ctx) {
 
 /**
  * Null when it answers as expected, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered', reason: string } | null}
+ * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
  */
 function verdict(ctx) {
   try {
@@ -38,8 +38,7 @@ function verdict(ctx) {
     if (status === ctx.param('status')) return null;
     return { health: 'failed', reason: `${ctx.param('url')} answers ${status} and not ${ctx.param('status')}` };
   } catch (e) {
-    const reason = e instanceof Error ? e.message : String(e);
-    return { health: reason.includes('no answer within') ? 'unanswered' : 'failed', reason };
+    return { health: e.health ?? 'unknown', reason: e.message };
   }
 }
 
@@ -84,7 +83,7 @@ export function remove(ctx) {
 
 /**
  * Null when it is healthy, otherwise what is wrong.
- * @returns {{ health: 'failed' | 'unanswered', reason: string } | null}
+ * @returns {{ health: 'failed' | 'unanswered' | 'unknown', reason: string } | null}
  */
 function trouble(ctx) {
   if (running(ctx).length > 0) return verdict(ctx);
@@ -95,10 +94,10 @@ export function quickCheck(ctx) {
   return trouble(ctx) ?? true;
 }
 
-/** No answer counts as failed here, whatever the cause. */
+/** No answer counts as failed here. */
 export function deepCheck(ctx) {
   const found = trouble(ctx);
-  return found ? { health: 'failed', reason: found.reason } : true;
+  return found?.health === 'unanswered' ? { health: 'failed', reason: found.reason } : (found ?? true);
 }
 
 export function recover(ctx) {

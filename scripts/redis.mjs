@@ -102,6 +102,7 @@ function examine(ctx) {
   if (!ctx.exists(file(ctx, 'redis.conf'))) return { health: 'failed', reason: `Redis runs, but ${file(ctx, 'redis.conf')} is gone` };
   const answer = ask(ctx, 'INFO');
   if (answer.timedOut) return { health: 'unanswered', reason: 'Redis did not answer within 5 s' };
+  if (answer.exitCode > 125) return { health: 'unknown', reason: `${client(ctx)} did not run to its end: exit code ${answer.exitCode}` };
   const info = fields(answer.stdout);
   if (!info.process_id) return failure(ctx, lines(`${answer.stderr}\n${answer.stdout}`).join('; '));
   if (!pids.includes(info.process_id)) {

@@ -43,7 +43,7 @@ order_shutdown() {
 read_state() {
   role='' suspended=no connection=StandAlone peer_role=Unknown minors='' disk='' peer_disk=''
   [ -d /sys/module/drbd ] || return 0
-  events=$(drbdsetup events2 --now all) || return 1
+  events=$(drbdsetup events2 --now all) || return
   while read -r _ object name fields; do
     [ "$name" = "name:$resource" ] || continue
     for field in $fields; do
@@ -67,7 +67,10 @@ END
 
 require_state() {
   require_valid_name
-  read_state || fail "drbdsetup cannot read the state of $resource"
+  read_state && return
+  status=$? # after a crash of drbdsetup, a check is unanswered and not failed
+  echo "drbdsetup cannot read the state of $resource" >&2
+  exit $((status > 128 ? status : 1))
 }
 
 is_split() {

@@ -60,6 +60,8 @@ class ExecutableKitTest {
         scripts.restoring("flood", "exec yes");
         scripts.checking("sick", "echo 'first' >&2; echo 'port 80 is closed' >&2; exit 3");
         scripts.checking("well", "exit 0");
+        scripts.checking("killed", "kill -KILL $$")
+                .executable("killed", "preflight", "echo 'warning: old'; kill -KILL $$");
         scripts.checking("talking", "echo 'noise'; echo 'warning: it is 95% full'")
                 .executable("talking", "plan", "echo 'mount it'; echo; echo 'start it'")
                 .executable(
@@ -173,6 +175,16 @@ class ExecutableKitTest {
 
         assertThat(finished.outcome()).isEqualTo(Outcome.UNANSWERED);
         assertThat(host.processesOf("stubborn-2")).isEmpty();
+    }
+
+    @Test
+    void aProgramThatWasKilledHasNotAnswered() {
+        assertThat(host.run("killed", QUICK_CHECK, "killed-1", Map.of(), 1, 60_000)
+                        .outcome())
+                .isEqualTo(Outcome.UNANSWERED);
+        assertThat(host.run("killed", KitAction.PREFLIGHT, "killed-1", Map.of(), 1, 60_000)
+                        .outcome())
+                .isEqualTo(Outcome.INDETERMINATE);
     }
 
     @Test

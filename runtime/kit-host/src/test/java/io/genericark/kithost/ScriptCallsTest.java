@@ -591,6 +591,13 @@ class ScriptCallsTest {
         assertThat(endless("", 300)).isEqualTo(Outcome.UNANSWERED);
     }
 
+    @Test
+    void aCheckWhoseProgramWasKilledIsUnanswered() {
+        assertThat(ask(QUICK_CHECK, "return ctx.exec(['sh', '-c', 'kill -KILL $$'])")
+                        .outcome())
+                .isEqualTo(Outcome.UNANSWERED);
+    }
+
     private Outcome endless(String before, long timeoutMillis) {
         return host.run("calls", QUICK_CHECK, "endless", Map.of("code", before + "for (;;);"), 1, timeoutMillis)
                 .outcome();

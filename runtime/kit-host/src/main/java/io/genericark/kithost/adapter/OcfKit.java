@@ -239,7 +239,12 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
     @Override
     public List<Finding> standbyCheck(KitContext ctx) throws KitException {
         return during(KitAction.STANDBY_CHECK, ctx, run -> {
-            OcfExit seen = calls(run).probe();
+            OcfRun calls = calls(run);
+            ChildResult result = calls.ended("monitor", calls.call("monitor"));
+            OcfExit seen = OcfExit.of(result.exitCode());
+            if (seen == OcfExit.DID_NOT_RUN) {
+                throw OcfExit.failure(agent.type(), "monitor", result);
+            }
             return seen.runs() || seen == OcfExit.FAILED_PROMOTED
                     ? List.of(new Finding(
                             Severity.ERROR,

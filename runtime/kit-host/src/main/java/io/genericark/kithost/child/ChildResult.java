@@ -1,6 +1,7 @@
 package io.genericark.kithost.child;
 
 import io.genericark.process.CommandRun;
+import java.util.Set;
 
 /**
  * How a child process ended.
@@ -25,6 +26,16 @@ public record ChildResult(Ending ending, int exitCode, String out, String err) {
     /** The last lines of its standard error, joined into one line. */
     public String lastErrors() {
         return CommandRun.lastLines(err);
+    }
+
+    /** Whether this exit code comes from SIGILL, SIGABRT, SIGBUS, SIGKILL, SIGSEGV or SIGTERM. It is then no answer of the program. */
+    public static boolean isCrash(int exitCode) {
+        return Set.of(4, 6, 7, 9, 11, 15).contains(exitCode - 128);
+    }
+
+    /** Whether it timed out, crashed or was killed. */
+    public boolean isUnanswered() {
+        return ending == Ending.TIMED_OUT || (ending == Ending.EXITED && isCrash(exitCode));
     }
 
     /** Whether it ended by itself with exit code 0. */

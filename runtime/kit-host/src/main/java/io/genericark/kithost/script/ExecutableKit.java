@@ -268,7 +268,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     public List<Finding> preflight(KitContext ctx) throws KitException {
         ChildResult result = run(KitAction.PREFLIGHT, ctx, processes -> run(KitAction.PREFLIGHT, ctx, processes));
         List<Finding> printed = PrintedAnswers.findings(result.out());
-        if (result.ending() == ChildResult.Ending.EXITED && !printed.isEmpty()) {
+        if (result.ending() == ChildResult.Ending.EXITED && !result.isUnanswered() && !printed.isEmpty()) {
             return printed;
         }
         return result.succeeded()
@@ -319,8 +319,10 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     @Override
     Health health(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
         ChildResult result = run(action, ctx, processes);
-        if (result.ending() == ChildResult.Ending.TIMED_OUT && isCheckLocal()) {
-            return Health.unanswered(describe(action, result));
+        if (result.isUnanswered()) {
+            return isCheckLocal()
+                    ? Health.unanswered(describe(action, result))
+                    : Health.unknown(describe(action, result));
         }
         if (result.ending() != ChildResult.Ending.EXITED || cannotTell(action, result.exitCode())) {
             return Health.unknown(describe(action, result));

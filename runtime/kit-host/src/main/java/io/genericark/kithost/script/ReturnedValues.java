@@ -2,6 +2,7 @@ package io.genericark.kithost.script;
 
 import io.genericark.api.Health;
 import io.genericark.kithost.calls.CallHistory;
+import io.genericark.kithost.child.ChildResult;
 import java.util.Locale;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -124,6 +125,9 @@ final class ReturnedValues {
             return Health.healthy();
         }
         String reason = "the program of quickCheck " + CallHistory.ending(result);
-        return result.path("timedOut").asBoolean(false) ? Health.unanswered(reason) : Health.failed(reason);
+        return result.path("timedOut").asBoolean(false)
+                        || ChildResult.isCrash(result.path("exitCode").asInt(0))
+                ? Health.unanswered(reason)
+                : Health.failed(reason);
     }
 }

@@ -414,6 +414,16 @@ class OcfKitTest {
     }
 
     @Test
+    void aProbeThatWasKilledDoesNotShowThatNothingRunsOnAStandby() throws Exception {
+        write("monitor", "137");
+        StandbyCheck kit = (StandbyCheck) machine.kit(NAME);
+
+        assertThatThrownBy(() -> kit.standbyCheck(resource()))
+                .isInstanceOfSatisfying(
+                        KitException.class, e -> assertThat(e.kind()).isEqualTo(KitException.Kind.INDETERMINATE));
+    }
+
+    @Test
     void anAgentThatAsksACloudIsNotAskedOnAStandby() throws Exception {
         machine.agent("awseip", AGENT.replace("@DIR@", directory.toString()));
 
