@@ -221,6 +221,8 @@ public enum Safeguard {
     VOTE_RESTS_AFTER_LEASE,
     /** The vote comes to rest only while the other node is a member, so that it may trust what it knows. */
     VOTE_RESTS_WITH_MEMBER,
+    /** A store that is too slow to save a lease is a problem before its vote is needed. */
+    SLOW_STORE_IS_A_PROBLEM,
     /** After the removal of a store, no loss is confirmed by hand before both nodes know that it does not vote any more. */
     CONFIRM_AFTER_STORE_IS_GONE;
 

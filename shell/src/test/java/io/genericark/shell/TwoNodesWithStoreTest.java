@@ -26,6 +26,7 @@ import io.genericark.shell.dryrun.Step;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.PlanText;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.QuorumView;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -98,6 +99,17 @@ class TwoNodesWithStoreTest {
 
     private String partition() {
         return text(Simulations.partition(snapshot(), new TreeSet<>(List.of(A)), new TreeSet<>(List.of(B))));
+    }
+
+    @Test
+    void aNodeThatReachesEnoughVotersSaysThatItLacksALease() {
+        var snapshot = new ClusterSnapshot(state, Samples.report(A, NodeReport.Quorum.NO, List.of(A, B)), 2_000);
+        var view = QuorumView.of(snapshot);
+        var heard = new QuorumView("no", 2, 2, 3, List.of(), -1, view.grip(), "", view.consensus());
+
+        assertThat(heard.warning().text())
+                .contains("reaches enough voters, but has no lease")
+                .doesNotContain("needs");
     }
 
     @Test

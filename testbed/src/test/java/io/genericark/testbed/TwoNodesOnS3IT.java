@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 /** Two nodes, and a store in the simulated S3: every row of the table. */
 @Tag("long")
 class TwoNodesOnS3IT extends TwoNodeFailures {
+    private static final String TOO_SLOW = "the store is too slow to save a lease";
+
     private @Nullable SharedBucket bucket;
 
     @Override
@@ -48,12 +50,26 @@ class TwoNodesOnS3IT extends TwoNodeFailures {
         assertUninterrupted(run);
     }
 
-    /** Each request takes half of the time that the owner has for it. */
     @Test
-    void aSlowStoreInterruptsNothing() {
-        var run = run();
+    void aStoreThatIsTooSlowIsAProblemAndKeepsTheNodesFromStopping() {
         bucket().slowDown(Duration.ofMillis(1_100));
-        awaitAnswer(cluster().node(A), "status", "store " + SharedBucket.LOCATION + ": answers slowly: 1");
+        awaitAnswer(a(), "rehearse", TOO_SLOW); // each rehearsal writes the store
+        awaitAnswer(a(), "status", "store " + SharedBucket.LOCATION + ": answers slowly: ");
+        awaitAnswer(b(), "status", "on node-a, if a node fails now, the services stop", TOO_SLOW);
+        assertThat(b().ark("node", "maintenance", "node-b", "on", "--wait", "1s"))
+                .contains("cannot use the store");
+
+        bucket().repair();
+        for (var node : cluster().nodes()) {
+            eventually().untilAsserted(() -> assertThat(node.ark("rehearse")).doesNotContain(TOO_SLOW));
+        }
+        eventually().untilAsserted(() -> assertThat(a().ark("status")).doesNotContain(TOO_SLOW));
+    }
+
+    @Test
+    void aSlowStoreWithinTheLimitInterruptsNothing() {
+        var run = run();
+        bucket().slowDown(Duration.ofMillis(400));
         cluster().node(B).powerOff();
         cluster().awaitEvent(cluster().node(A), "node-b is lost: suspected by node-a, with the vote of the store");
         assertUninterrupted(run);

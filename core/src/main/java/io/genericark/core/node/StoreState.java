@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param acknowledged the heartbeat rounds that a majority acknowledged without the store
  * @param leavingNanos since when this node is ready to leave
  * @param writability whether the store accepts the writes of this node
+ * @param reads how long the latest reads took
+ * @param writes the same for writes, which may be slow while reads are quick
  */
 public record StoreState(
         long firstIncarnation,
@@ -29,7 +31,9 @@ public record StoreState(
         Streak acknowledged,
         long leavingNanos,
         Contact contact,
-        Writability writability) {
+        Writability writability,
+        Latency reads,
+        Latency writes) {
     public static StoreState unknown(long firstIncarnation) {
         return new StoreState(
                 firstIncarnation,
@@ -40,7 +44,9 @@ public record StoreState(
                 new Streak(Lease.NONE, Lease.NONE),
                 Lease.NONE,
                 new Contact(Lease.NONE, Lease.NONE, 0, null, Lease.NONE),
-                new Writability(Lease.NONE, null));
+                new Writability(Lease.NONE, null),
+                Latency.OF_STORE,
+                Latency.OF_STORE);
     }
 
     /**
@@ -115,6 +121,23 @@ public record StoreState(
         return contact.problem() == null && writability.problem() == null;
     }
 
+    public boolean isTooSlow() {
+        return reads.isTooSlow() || writes.isTooSlow();
+    }
+
+    /** The longest of the latest reads and writes. */
+    public long longestNanos() {
+        return Math.max(reads.longestNanos(), writes.longestNanos());
+    }
+
+    public StoreState withReads(Latency next) {
+        return changed(copy -> copy.reads = next);
+    }
+
+    public StoreState withWrites(Latency next) {
+        return changed(copy -> copy.writes = next);
+    }
+
     public StoreState with(Writability next) {
         return changed(copy -> copy.writability = next);
     }
@@ -159,7 +182,9 @@ public record StoreState(
                 copy.acknowledged,
                 copy.leavingNanos,
                 copy.contact,
-                copy.writability);
+                copy.writability,
+                copy.reads,
+                copy.writes);
     }
 
     /** The components, to be changed by name. */
@@ -173,5 +198,7 @@ public record StoreState(
         private long leavingNanos = leavingNanos();
         private Contact contact = contact();
         private Writability writability = writability();
+        private Latency reads = reads();
+        private Latency writes = writes();
     }
 }

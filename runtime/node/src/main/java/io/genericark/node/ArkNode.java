@@ -108,7 +108,7 @@ public final class ArkNode implements AutoCloseable {
         membership.watch(loop::view);
         LoopWiring.start(node, loop);
         Replicas.open(node, execution.kitHosts(), loop::view);
-        var checks = ChecksWiring.open(node, execution.kitHosts(), membership::tryStore);
+        var checks = ChecksWiring.open(node, execution.kitHosts(), () -> membership.tryStore(loop::view));
         DrillRunner.open(node, loop::view, execution.executor(), membership.store(), checks.readiness());
         monitoring.open();
         new AdminWiring(node, membership, kits, checks, monitoring).open(history, delays);

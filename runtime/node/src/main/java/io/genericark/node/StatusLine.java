@@ -32,7 +32,10 @@ final class StatusLine {
         var voters = state.nodes().size() + (state.store() == null ? 0 : 1);
         var reached = reached(state, report) + " of " + voters + " voters";
         if (report.quorum() == NodeReport.Quorum.NO) {
-            return "no quorum, reaches " + reached + " and needs " + state.majority();
+            return "no quorum, reaches " + reached
+                    + (reached(state, report) < state.majority()
+                            ? " and needs " + state.majority()
+                            : " but has no lease yet");
         }
         if (!node.isCurrent(report.incarnation())) {
             return "joining " + state.cluster();

@@ -82,7 +82,13 @@ public final class StatusText {
                 ? page.say("quorum {} of {}", quorum.reached(), quorum.voters())
                 : paint.apply(
                         Tone.BAD,
-                        page.say("NO QUORUM ({} of {}, needs {})", quorum.reached(), quorum.voters(), quorum.needed()));
+                        quorum.reached() >= quorum.needed() && quorum.voters() > 0
+                                ? page.say("NO QUORUM (no lease yet)")
+                                : page.say(
+                                        "NO QUORUM ({} of {}, needs {})",
+                                        quorum.reached(),
+                                        quorum.voters(),
+                                        quorum.needed()));
     }
 
     private String health() {

@@ -66,6 +66,12 @@ public record QuorumView(
     }
 
     Message problem() {
+        if (reached >= needed) { // as after a pause, or before a leader is elected
+            return Message.of(
+                    "NO QUORUM: this node reaches enough voters, but has no lease: {}. Nothing can be changed or moved from"
+                            + " here, and this data may be out of date",
+                    gripReason.isEmpty() ? Message.of("it is waiting for one") : gripReason);
+        }
         return Message.of(
                 "NO QUORUM: this node reaches {} of {} voters and needs {}{}{}. Nothing can be changed or moved from"
                         + " here, and this data may be out of date",

@@ -1,7 +1,6 @@
 package io.genericark.simulation;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.Timing;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.PeerState;
 import io.genericark.core.state.ClusterState;
@@ -16,8 +15,8 @@ final class Disturbances {
     /** Checks, recoveries and their timeouts follow a kit's trouble for this long. */
     private static final long KIT_NANOS = 12 * World.SECOND;
 
-    /** A request to the store may be under way for this long. */
-    private static final long STORE_NANOS = 15 * World.SECOND;
+    /** The effects of a strike that is not noted here may last this long. */
+    private static final long UNKNOWN_NANOS = 15 * World.SECOND;
 
     private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -26,6 +25,8 @@ final class Disturbances {
             return a.compareTo(b) < 0 ? new Pair(a, b) : new Pair(b, a);
         }
     }
+
+    final StoreExcuses store;
 
     private final World world;
     private final Map<NodeId, Long> machines = new HashMap<>();
@@ -42,13 +43,17 @@ final class Disturbances {
     private final Map<NodeId, Long> changesWithoutQuorum = new HashMap<>();
 
     private ClusterState lastPolled = ClusterState.EMPTY;
-    private long store = NEVER;
+
+    /** When the protocol last kept the vote from a node, however well the store worked. */
+    private long voteWithheld = NEVER;
+
     private long unknown = NEVER;
     private long knownStrikes;
     private long polled;
 
     Disturbances(World world) {
         this.world = world;
+        store = new StoreExcuses(world);
     }
 
     // ---- faults ----------------------------------------------------------------------------------------------------
@@ -71,10 +76,6 @@ final class Disturbances {
         kits.put(machine.id, world.agenda.now());
     }
 
-    void store(long forNanos) {
-        store = Math.max(store, world.agenda.now() + forNanos + STORE_NANOS);
-    }
-
     /** Notes the faults that last, and what follows from them. */
     void poll() {
         if (world.agenda.now() >= polled + POLL_NANOS) {
@@ -85,13 +86,13 @@ final class Disturbances {
     private void pollNow() {
         polled = world.agenda.now();
         if (knownStrikes < world.strikes && !world.isCalm()) {
-            unknown = polled + STORE_NANOS;
+            unknown = polled + UNKNOWN_NANOS;
         }
         var holder = world.store.vote().of();
         if (holder != null) {
             votes.put(holder, polled);
             if (world.store.vote().incarnation() != world.machine(holder).lastIncarnation()) {
-                store = Math.max(store, polled); // the vote of an earlier process has to be watched first
+                voteWithheld = polled; // the vote of an earlier process has to be watched first
             }
         }
         var state = world.log.newest();
@@ -101,9 +102,10 @@ final class Disturbances {
                     .forEach(id -> changesWithoutQuorum.put(id, polled));
         }
         lastPolled = state;
-        if (state.store() == null || !world.store.plan().isReliable()) {
-            store = Math.max(store, polled);
+        if (state.store() == null) {
+            voteWithheld = polled;
         }
+        store.poll();
         for (var machine : world.machines()) {
             var process = machine.process();
             if (process == null || !machine.isUp() || machine.appliesSlowly() || world.hungDisks.hangs(machine.id)) {
@@ -153,16 +155,14 @@ final class Disturbances {
                 || isRecent(unknown);
     }
 
-    /** The store makes up for a peer that is off without its vote. If the peer runs, it may get the vote first. */
+    /** The store makes up for a peer that fails, unless that peer has got the vote first. */
     private boolean hasQuorum(NodeId node, ClusterState state) {
         var sound = state.voters().stream()
                 .filter(id -> id.equals(node) || isSound(node, id))
                 .count();
         var hasStore = state.store() != null
-                && state.timing().leaseMillis() >= Timing.STORE.leaseMillis()
-                && !isRecent(store)
-                && state.voters().stream()
-                        .allMatch(id -> id.equals(node) || world.machine(id).isOff())
+                && !isRecent(voteWithheld)
+                && !store.excuses(node)
                 && state.voters().stream().noneMatch(id -> !id.equals(node) && isRecent(votes.get(id)));
         return sound + (hasStore ? 1 : 0) >= state.majority();
     }

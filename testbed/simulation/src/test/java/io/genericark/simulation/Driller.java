@@ -155,7 +155,6 @@ final class Driller implements Invariant {
         }
         if (now < part.storeCutUntil) {
             world.store.cut(machine.id, TICK_NANOS + 1);
-            world.disturbances.store(TICK_NANOS);
         }
     }
 

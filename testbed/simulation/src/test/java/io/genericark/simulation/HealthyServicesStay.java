@@ -1,7 +1,6 @@
 package io.genericark.simulation;
 
 import io.genericark.core.NodeId;
-import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.drill.DrillCase;
@@ -29,18 +28,13 @@ final class HealthyServicesStay implements Invariant {
     /** A node repeats its proposal until it is committed. */
     private final Set<Command> givenUp = new HashSet<>();
 
-    /** Without a safeguard, a run must show the harm that the safeguard prevents. */
-    private static boolean applies(World world) {
-        return world.safeguards.size() == Safeguard.ALL.size();
-    }
-
     @Override
     public void decided(World world, Command command, ClusterState before, ClusterState after) {
         for (var hierarchy : Hierarchies.withPlacement(before, placement -> placement.phase() == Phase.PLACED)) {
             var owner = world.machine(
                     Objects.requireNonNull(before.placementOf(hierarchy.key()).owner()));
             for (var tag : hierarchy.members()) {
-                if (applies(world)
+                if (world.judgesOutages()
                         && owner.acting.works(tag)
                         && isKept(before, tag, owner)
                         && !isKept(after, tag, owner)
@@ -118,7 +112,7 @@ final class HealthyServicesStay implements Invariant {
     public void stepped(World world, Machine machine, StepResult next) {
         for (var effect : next.effects()) {
             if (effect instanceof Effect.Propose(Command.GiveUp giveUp)
-                    && applies(world)
+                    && world.judgesOutages()
                     && givenUp.add(giveUp)
                     && !world.disturbances.hadKitTrouble(machine)) {
                 throw new Violation(this, world, machine + " has had no fault, and gives up: " + giveUp);
@@ -131,7 +125,7 @@ final class HealthyServicesStay implements Invariant {
         var process = machine.process();
         if (order.action() == Action.REMOVE
                 && process != null
-                && applies(world)
+                && world.judgesOutages()
                 && machine.acting.works(order.tag())
                 && isKept(process.view().cluster(), order.tag(), machine)
                 && !isExcused(world, machine)
@@ -144,7 +138,7 @@ final class HealthyServicesStay implements Invariant {
     @Override
     public void releasing(World world, Machine machine) {
         for (var tag : machine.acting.all().keySet()) {
-            if (applies(world)
+            if (world.judgesOutages()
                     && machine.acting.works(tag)
                     && isKept(world.log.newest(), tag, machine)
                     && !isExcused(world, machine)) {

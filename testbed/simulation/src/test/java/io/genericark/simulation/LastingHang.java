@@ -82,9 +82,8 @@ final class LastingHang implements Invariant {
         world.invariants.add(this);
         hung.forEach(machine -> world.hungDisks.hang(machine, kind == Kind.SHORT ? LONG_NANOS - 1 : FOR_GOOD));
 
-        var isLost = await(
-                world,
-                mustBeLost ? PATIENCE_SECONDS : WATCHED_SECONDS,
+        var isLost = world.await(
+                (mustBeLost ? PATIENCE_SECONDS : WATCHED_SECONDS) * World.SECOND,
                 () -> Objects.requireNonNull(world.log.newest().nodes().get(victim.id))
                                 .presence()
                         == MembershipState.LOST);
@@ -129,15 +128,7 @@ final class LastingHang implements Invariant {
     }
 
     private static boolean await(World world, BooleanSupplier condition) {
-        return await(world, PATIENCE_SECONDS, condition);
-    }
-
-    private static boolean await(World world, int seconds, BooleanSupplier condition) {
-        var latest = world.agenda.now() + seconds * World.SECOND;
-        while (world.agenda.now() < latest && !condition.getAsBoolean()) {
-            world.until(world.agenda.now() + World.SECOND / 4);
-        }
-        return condition.getAsBoolean();
+        return world.await(PATIENCE_SECONDS * World.SECOND, condition);
     }
 
     @Override

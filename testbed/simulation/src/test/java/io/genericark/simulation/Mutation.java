@@ -93,6 +93,10 @@ final class Mutation {
         world.clockSteps.none();
         world.overloads.only(removed);
         world.silent.none(); // it may take longer to settle than a run lasts
+        if (removed == Safeguard.SLOW_STORE_IS_A_PROBLEM) {
+            world.slowStore.occurs = true;
+            world.slowStore.factor = 4.4; // 2.5 s
+        }
         if (removed == Safeguard.VOTE_RESTS_WITH_MEMBER) {
             StoreMutation.loseUnnoticed(world);
         }
@@ -263,6 +267,7 @@ final class Mutation {
                     VOTE_GIVEN_BACK_IN_LOG,
                     VOTE_RESTS_AFTER_LEASE,
                     VOTE_RESTS_WITH_MEMBER,
+                    SLOW_STORE_IS_A_PROBLEM,
                     CONFIRM_AFTER_STORE_IS_GONE -> StoreMutation.plan(removed, plan);
             case VOTE_NAMES_PROCESS,
                     MOVED_NODE_WAITS,

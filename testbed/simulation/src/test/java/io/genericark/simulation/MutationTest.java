@@ -135,6 +135,7 @@ class MutationTest {
             Map.entry(Safeguard.VOTE_GIVEN_BACK_IN_LOG, 1_000_030L),
             Map.entry(Safeguard.VOTE_RESTS_AFTER_LEASE, 1_000_048L),
             Map.entry(Safeguard.VOTE_RESTS_WITH_MEMBER, 1_000_001L),
+            Map.entry(Safeguard.SLOW_STORE_IS_A_PROBLEM, 1_000_000L),
             Map.entry(Safeguard.CONFIRM_AFTER_STORE_IS_GONE, 1_000_157L)));
 
     @Test

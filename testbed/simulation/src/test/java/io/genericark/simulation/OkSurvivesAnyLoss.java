@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * While the cluster has no problem, every service with a standby survives the loss of any one node. After each command, the loss of each
+ * While neither the cluster nor a node shows a problem, every service with a standby survives the loss of any one node. After each command, the loss of each
  * node is applied to a copy of the state. At the end of a {@link CombinedPlan}, one machine really is switched off for good.
  *
  * <p>Whether a service has a standby follows from its configuration alone. Whatever else keeps that node from taking over must be a problem.
@@ -38,7 +38,7 @@ final class OkSurvivesAnyLoss implements Invariant {
         }
         for (var lost : after.voters()) {
             var services = withStandby(after, lost);
-            var without = services.isEmpty() ? after : without(after, lost);
+            var without = services.isEmpty() ? after : without(world, after, lost);
             for (var tag : services) {
                 var placement = without == null ? null : without.placementOf(tag);
                 if (placement == null || !survives(placement, lost)) {
@@ -60,8 +60,10 @@ final class OkSurvivesAnyLoss implements Invariant {
     }
 
     private static boolean isOk(World world) {
-        return world.safeguards.size() == Safeguard.ALL.size()
-                && ClusterProblems.of(world.log.newest()).isEmpty();
+        return world.judgesOutages()
+                && ClusterProblems.of(world.log.newest()).isEmpty()
+                && !world.slowDisks.isShown()
+                && world.machines().stream().noneMatch(world.disturbances.store::isShownBy);
     }
 
     /** The services that are meant to go on without this node. Those with a colocation or in maintenance may be meant to wait. */
@@ -87,12 +89,14 @@ final class OkSurvivesAnyLoss implements Invariant {
     }
 
     /** The state when the others have done all that they can about the loss; null when they have no quorum. */
-    private static @Nullable ClusterState without(ClusterState state, NodeId lost) {
+    private static @Nullable ClusterState without(World world, ClusterState state, NodeId lost) {
         var incarnation = Objects.requireNonNull(state.nodes().get(lost)).incarnation();
         var others = state.nodes().values().stream()
                 .filter(node -> !node.id().equals(lost))
                 .toList();
-        if (others.size() + (state.store() == null ? 0 : 1) < state.majority()) {
+        var hasStore = state.store() != null
+                && others.stream().noneMatch(node -> world.disturbances.store.isOverlooked(node.id()));
+        if (others.size() + (hasStore ? 1 : 0) < state.majority()) {
             return null;
         }
         var first = others.getFirst();
@@ -129,12 +133,15 @@ final class OkSurvivesAnyLoss implements Invariant {
         for (var i = 0; i < 2 * PATIENCE_SECONDS && world.store.vote().of() != null; i++) {
             world.until(world.agenda.now() + World.SECOND);
         }
-        if (!isOk(world)) {
-            return;
+        if (isOk(world)) {
+            var voters = List.copyOf(world.log.newest().voters());
+            lose(world, world.machine(new Chance(world.plan.seed() ^ Plan.CUTS).pick(voters)));
         }
-        var state = world.log.newest();
-        var victim = world.machine(new Chance(world.plan.seed() ^ Plan.CUTS).pick(List.copyOf(state.voters())));
-        var services = withStandby(state, victim.id);
+    }
+
+    /** Switches a machine off for good. If the cluster has a problem, only the other invariants apply. */
+    static void lose(World world, Machine victim) {
+        var services = isOk(world) ? withStandby(world.log.newest(), victim.id) : List.<Tag>of();
         world.trace.add(world.agenda.now(), "*", () -> "for good: " + victim + " dies; " + services + " must survive");
         victim.crash();
         Predicate<Tag> isDown = tag -> world.machines().stream().noneMatch(machine -> machine.acting.works(tag));

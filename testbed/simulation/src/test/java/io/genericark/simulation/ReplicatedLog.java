@@ -74,7 +74,7 @@ final class ReplicatedLog {
                 && (world.store.delays(command)
                         || (mayBeLate(command) && chance(command).happens(world.plan.lateMillionths() / 1e6)));
         var delay = late ? chance(command).millis(100, 20_000) : chance(command).mostlyShort(1, 40);
-        world.agenda.in(delay, () -> commitWhenLed(command, from, before));
+        world.agenda.in(delay + world.slowDisks.commitNanos(), () -> commitWhenLed(command, from, before));
     }
 
     /** Kit reports use their own random stream, so that they do not change other random decisions. */
@@ -136,6 +136,13 @@ final class ReplicatedLog {
         }
     }
 
+    /** Begins a new log with this state, as a recovery does. */
+    void replace(ClusterState first) {
+        states.add(first);
+        world.disks.storedEverywhere(first.index());
+        depose();
+    }
+
     private void bringUpToDate(Machine machine) {
         if (isLed() && reachesLeader(machine.id) && !machine.appliesSlowly() && !world.hungDisks.hangs(machine.id)) {
             machine.apply(newest());
@@ -158,6 +165,13 @@ final class ReplicatedLog {
                 && world.machine(candidate).isUp()
                 && !world.hungDisks.hangs(candidate)
                 && with(candidate).size() + world.store.votesFor(candidate) >= majority();
+    }
+
+    private boolean canWin(NodeId candidate) {
+        var late = with(candidate).stream()
+                .filter(voter -> !voter.equals(candidate) && !world.slowDisks.votesInTime(voter))
+                .count();
+        return canLead(candidate) && with(candidate).size() - late + world.store.votesFor(candidate) >= majority();
     }
 
     /** The voters that are connected to the candidate and would vote for it, itself included. */
@@ -188,7 +202,7 @@ final class ReplicatedLog {
         if (leader != null && !canLead(leader)) {
             depose();
         } else if (leader == null && world.agenda.now() >= electionEnds) {
-            var able = newest().voters().stream().filter(this::canLead).toList();
+            var able = newest().voters().stream().filter(this::canWin).toList();
             leader = able.isEmpty() ? null : world.chance.pick(able);
             if (leader != null) {
                 world.disks.leads(leader);

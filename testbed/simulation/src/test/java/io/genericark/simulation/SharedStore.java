@@ -5,11 +5,13 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.lease.SlowStore;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.core.state.StoreVote;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,7 @@ final class SharedStore {
     private long awayUntil;
     private long slowUntil;
     private final Map<String, Content> contents = new HashMap<>();
+    private @Nullable StoreSessions sessions;
 
     SharedStore(World world, StorePlan plan) {
         this.world = world;
@@ -106,14 +109,36 @@ final class SharedStore {
         return exists() && now >= awayUntil && now >= cutUntil.getOrDefault(node, 0L);
     }
 
-    private boolean isLost() {
-        return !world.isCalm() && chance.happens(plan.lostMillionths() / 1e6);
+    /** From now on nothing is lost, and the requests of a node wait for each other. */
+    StoreSessions useSessions(Chance itsChance) {
+        sessions = new StoreSessions(world, itsChance);
+        return sessions;
     }
 
-    private long delay() {
+    /** True when this node has seen the vote that the object has. */
+    boolean knowsVote(Machine machine) {
+        var process = machine.process();
+        var seen = process == null ? null : process.view().store().seen();
+        return seen != null && seen.vote().equals(vote());
+    }
+
+    private boolean isLost(Machine machine) {
+        var lost = !reaches(machine.id) || (!world.isCalm() && chance.happens(plan.lostMillionths() / 1e6));
+        if (lost) {
+            world.disturbances.store.fails(machine.id, TIMEOUT_MILLIS * 1_000_000);
+        }
+        return lost;
+    }
+
+    /** Of a request, or of its answer. */
+    private long delay(Machine machine) {
         var calm = world.isCalm();
         var slow = !calm && (world.agenda.now() < slowUntil || chance.happens(plan.slowMillionths() / 1e6));
-        return slow ? chance.millis(100, LONGEST_MILLIS) : chance.mostlyShort(2, calm ? 30 : plan.delayMillis());
+        var nanos = slow ? chance.millis(100, LONGEST_MILLIS) : chance.mostlyShort(2, calm ? 30 : plan.delayMillis());
+        if (2 * nanos > SlowStore.limitNanos(world.within)) {
+            world.disturbances.store.fails(machine.id, nanos);
+        }
+        return nanos;
     }
 
     // ---- requests of the nodes ------------------------------------------------------------------------------------
@@ -124,15 +149,17 @@ final class SharedStore {
         if (process == null) {
             return;
         }
-        if (!reaches(machine.id) || isLost()) {
+        if (sessions != null && sessions.has(machine)) {
+            sessions.of(machine).read();
+        } else if (isLost(machine)) {
             answer(machine, process, TIMEOUT_MILLIS, new NodeEvent.StoreUnreachable(NO_ANSWER));
-            return;
+        } else {
+            world.agenda.in(delay(machine), () -> answerIfReached(machine, process, readNow(id, asked)));
         }
-        var content = content(id);
-        world.agenda.in(
-                delay(),
-                () -> answerIfReached(
-                        machine, process, new NodeEvent.StoreRead(id, content.vote, content.writes, asked)));
+    }
+
+    NodeEvent readNow(String id, long askedNanos) {
+        return new NodeEvent.StoreRead(id, content(id).vote, content(id).writes, askedNanos);
     }
 
     void write(Machine machine, String id, StoreVote next, long over) {
@@ -140,17 +167,27 @@ final class SharedStore {
         if (process == null) {
             return;
         }
-        var now = world.agenda.now();
-        var write = new Write(process, id, next, over);
-        sent.computeIfAbsent(write, w -> new Sent(now, machine.clock.read(now), machine.unseenNanos()));
-        if (!reaches(machine.id) || isLost()) {
+        if (sessions != null && sessions.has(machine)) {
+            sessions.of(machine).write(next);
+            return;
+        }
+        var arrival = send(machine, process, id, next, over);
+        if (isLost(machine)) {
             answer(machine, process, TIMEOUT_MILLIS, new NodeEvent.StoreWriteUnknown());
             return;
         }
-        world.agenda.in(delay(), () -> answerIfReached(machine, process, arrive(machine, write)));
+        world.agenda.in(delay(machine), () -> answerIfReached(machine, process, arrival.get()));
         if (!world.isCalm() && chance.happens(plan.doubledMillionths() / 1e6)) {
-            world.agenda.in(chance.millis(1, LONGEST_MILLIS), () -> arrive(machine, write));
+            world.agenda.in(chance.millis(1, LONGEST_MILLIS), arrival::get);
         }
+    }
+
+    /** Returns the arrival of the write, which gives the answer. */
+    Supplier<NodeEvent> send(Machine machine, NodeProcess process, String id, StoreVote next, long over) {
+        var now = world.agenda.now();
+        var write = new Write(process, id, next, over);
+        sent.computeIfAbsent(write, w -> new Sent(now, machine.clock.read(now), machine.unseenNanos()));
+        return () -> arrive(machine, write);
     }
 
     private NodeEvent arrive(Machine machine, Write write) {
@@ -178,8 +215,8 @@ final class SharedStore {
     }
 
     private void answerIfReached(Machine machine, NodeProcess to, NodeEvent event) {
-        if (reaches(machine.id) && !isLost()) {
-            world.agenda.in(delay(), () -> deliver(machine, to, event));
+        if (!isLost(machine)) {
+            world.agenda.in(delay(machine), () -> deliver(machine, to, event));
         } else {
             var isRead = event instanceof NodeEvent.StoreRead;
             answer(
@@ -233,7 +270,7 @@ final class SharedStore {
         }
         var content = content(voting.id());
         var free = content.vote.of() == null || isOf(content.vote, leader);
-        if (nodes < majority || (free && chance.happens(0.05))) {
+        if (nodes < majority || (free && sessions == null && chance.happens(0.05))) {
             var machine = world.machine(leader);
             var now = world.agenda.now();
             var first = new Sent(now, machine.clock.read(now), machine.unseenNanos());
@@ -241,7 +278,7 @@ final class SharedStore {
             var written = new NodeEvent.StoreWritten(voting.id(), content.vote, content.writes, first.localNanos());
             var process = machine.process();
             if (process != null) {
-                world.agenda.in(delay(), () -> deliver(machine, process, written));
+                world.agenda.in(delay(machine), () -> deliver(machine, process, written));
             }
         }
     }

@@ -50,7 +50,6 @@ final class StoreFaults {
                 world.agenda.now(), "store", () -> kind + " " + victim + " for " + forNanos / 1_000_000 + " ms");
         world.strikes++;
         world.disturbances.known();
-        world.disturbances.store(forNanos);
         switch (kind) {
             case AWAY -> world.store.away(forNanos);
             case SLOW -> world.store.slow(forNanos);

@@ -33,6 +33,7 @@ final class StoreMutation {
                         .only(Map.of(FILTER_DATAGRAMS, 1, ISOLATE, 1, SLOW_APPLY, 1), 3_000)
                         .busy(Operator.Habit.WRONG_NODE_CONFIRMED, 300, 0);
             case STORE_COMPARES_VERSIONS -> plan.only(Map.of(), 5_000).busy(Operator.Habit.ANYTHING, 2_000, 0);
+            case SLOW_STORE_IS_A_PROBLEM -> plan.small(2, Timing.STORE).only(Map.of(), 5_000);
             case WATCH_COVERS_FENCE ->
                 plan.pair(SLOW_FENCE).only(Map.of(), 5_000).busy(Operator.Habit.ANYTHING, 3_000, 0);
             case VOTE_GIVEN_BACK_IN_LOG ->
@@ -73,6 +74,7 @@ final class StoreMutation {
             case VOTE_IN_LOG_BEFORE_LEASE, VOTES_ARE_NUMBERED, VOTE_GIVEN_BACK_IN_LOG ->
                 new StorePlan(QUICK, 30, 0, 0, 0, ALL, 4_000);
             case WATCH_COVERS_FENCE -> new StorePlan(new StoreTiming(500, 6_000), 30, 0, 0, 0, 0, 2_500);
+            case SLOW_STORE_IS_A_PROBLEM -> new StorePlan(StoreTiming.DEFAULT, 30, 0, 0, 0, 0, 0);
             case VOTE_RESTS_WITH_MEMBER -> new StorePlan(QUICK, 30, 0, 0, 0, 0, 0);
             case VOTE_RESTS_AFTER_LEASE -> new StorePlan(new StoreTiming(1_000, 8_000), 30, 0, 0, 0, 0, 8_000);
             default -> new StorePlan(QUICK, 30, 0, 0, 0, 0, 4_000);

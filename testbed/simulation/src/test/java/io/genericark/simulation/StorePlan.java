@@ -73,11 +73,6 @@ record StorePlan(
                 chance.pick(List.of(0L, 0L, 15_000L)));
     }
 
-    /** True when it answers at once while no fault is under way. */
-    boolean isReliable() {
-        return delayMillis <= 100 && slowMillionths == 0 && lostMillionths == 0 && lateVotesMillionths == 0;
-    }
-
     /** Nothing goes wrong with the store. */
     StorePlan calm() {
         return new StorePlan(timing, 30, 0, 0, 0, 0, 0);

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,9 @@ final class World {
     final ClockSteps clockSteps;
     final Disks disks;
     final HungDisks hungDisks;
+    final LastingSlowStore slowStore;
+    final LastingSlowDisks slowDisks;
+    private final LastingLoss lastingLoss;
     final HealthChanger health;
     final Disturbances disturbances = new Disturbances(this);
     final SilentResource silent;
@@ -139,6 +143,9 @@ final class World {
         clockSteps = new ClockSteps(this);
         disks = new Disks(this);
         hungDisks = new HungDisks(this);
+        slowStore = new LastingSlowStore(this);
+        slowDisks = new LastingSlowDisks(this);
+        lastingLoss = new LastingLoss(this);
         health = new HealthChanger(this);
         silent = new SilentResource(this);
         overloads = new Overloads(this);
@@ -194,6 +201,9 @@ final class World {
             return;
         }
         driller.playOneMore();
+        if (!overloads.last && (slowStore.play() || slowDisks.play() || lastingLoss.play())) {
+            return;
+        }
         if (overloads.last) {
             LastingOverload.play(this);
         } else if (isCombined()) {
@@ -243,6 +253,21 @@ final class World {
         while (agenda.next(endNanos, this::check)) {
             // the invariants are checked before each event
         }
+    }
+
+    /** Runs until the condition holds; false if it does not within this time. */
+    boolean await(long nanos, BooleanSupplier condition) {
+        var latest = agenda.now() + nanos;
+        while (agenda.now() < latest && !condition.getAsBoolean()) {
+            until(agenda.now() + SECOND / 4);
+        }
+        return condition.getAsBoolean();
+    }
+
+    /** Without a safeguard, a run must show the harm that the safeguard prevents. For most, that is more than an outage. */
+    boolean judgesOutages() {
+        return safeguards.size() + (safeguards.contains(Safeguard.SLOW_STORE_IS_A_PROBLEM) ? 0 : 1)
+                == Safeguard.ALL.size();
     }
 
     private void check() {

@@ -5,6 +5,7 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.node.Activity;
 import io.genericark.core.node.Effect;
+import io.genericark.core.node.Latency;
 import io.genericark.core.node.Lease;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
@@ -31,6 +32,7 @@ public final class StoreAnswers {
         }
         see(step, e.vote(), e.writes());
         answered(step, e.askedNanos());
+        step.store = step.store.withReads(timed(step, step.store.reads(), e.askedNanos()));
     }
 
     private static boolean isOfThisStore(NodeStep step, String id) {
@@ -42,6 +44,10 @@ public final class StoreAnswers {
     public static void written(NodeStep step, NodeEvent.StoreWritten e) {
         if (!isOfThisStore(step, e.store())) {
             return;
+        }
+        var before = step.store.seen();
+        if (before == null || e.writes() > before.writes()) { // a write may be confirmed twice
+            step.store = step.store.withWrites(timed(step, step.store.writes(), e.sentNanos()));
         }
         see(step, e.vote(), e.writes());
         answered(step, e.sentNanos());
@@ -86,6 +92,10 @@ public final class StoreAnswers {
 
     private static void answered(NodeStep step, long sentNanos) {
         step.store = step.store.with(step.store.contact().answered(sentNanos, step.now));
+    }
+
+    private static Latency timed(NodeStep step, Latency before, long sentNanos) {
+        return before.with(step.now - sentNanos, SlowStore.limitNanos(step.cluster.timing()));
     }
 
     private static void see(NodeStep step, StoreVote vote, long writes) {

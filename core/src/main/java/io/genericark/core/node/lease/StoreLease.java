@@ -1,6 +1,7 @@
 package io.genericark.core.node.lease;
 
 import io.genericark.core.Safeguard;
+import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.Activity;
 import io.genericark.core.node.Effect;
@@ -111,7 +112,7 @@ public final class StoreLease {
 
     /** Remembers that a majority acknowledged a round without the store. */
     public static void acknowledged(NodeStep step, Lease.Round round) {
-        step.store = step.store.with(step.store.acknowledged().with(round.sentNanos(), gapNanos(step)));
+        step.store = step.store.with(step.store.acknowledged().with(round.sentNanos(), gapNanos(step.timing)));
     }
 
     /** True when the store would answer this node: it has the vote, and has written it lately. */
@@ -264,11 +265,11 @@ public final class StoreLease {
 
     /** True when a majority of the voters acknowledges this node without the store. */
     private static boolean hasMajority(NodeStep step) {
-        return step.store.acknowledged().endedWithin(gapNanos(step), step.now);
+        return step.store.acknowledged().endedWithin(gapNanos(step.timing), step.now);
     }
 
-    private static long gapNanos(NodeStep step) {
-        return MISSED_HEARTBEATS * step.timing.heartbeatNanos();
+    static long gapNanos(Timing timing) {
+        return MISSED_HEARTBEATS * timing.heartbeatNanos();
     }
 
     private static boolean hasService(NodeStep step) {

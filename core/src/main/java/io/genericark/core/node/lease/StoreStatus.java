@@ -20,11 +20,24 @@ import java.util.stream.Collectors;
  */
 public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem) {
     private static final StoreStatus NOTHING = new StoreStatus(Message.of(""), 0, Optional.empty());
-    private static final long SLOW_NANOS = 500_000_000;
     private static final long SECOND = 1_000_000_000;
 
     /** {@code now} is the boot-time clock of the node that the view belongs to. */
     public static StoreStatus of(NodeView view, long now) {
+        var status = ignoringSpeed(view, now);
+        return SlowStore.problem(view)
+                .filter(_ -> status.problem.isEmpty() && view.lease().runs(now))
+                .map(slow -> status.tooSlow(view, slow))
+                .orElse(status);
+    }
+
+    /** A vote that this node holds already still counts: a renewal has much more time than the taking. */
+    private StoreStatus tooSlow(NodeView view, Diagnostic slow) {
+        return new StoreStatus(
+                line, view.store().isHeldBy(view.self()) ? votes : 0, Optional.of(StoreProblems.withLease(slow)));
+    }
+
+    private static StoreStatus ignoringSpeed(NodeView view, long now) {
         var store = view.cluster().store();
         var chosen = view.cluster().reconfiguration().store();
         if (store == null && chosen != null) {
@@ -53,8 +66,8 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
     private static Message resting(NodeView view, long now) {
         var contact = view.store().contact();
         var took = contact.tookNanos() / 1_000_000;
-        return contact.tookNanos() >= SLOW_NANOS
-                ? Message.of("answers slowly: {} ms", took)
+        return view.store().isTooSlow()
+                ? Message.of("answers slowly: {} ms", view.store().longestNanos() / 1_000_000)
                 : Message.of("idle, answered in {} ms, {} ago", took, time(now - contact.answeredNanos()));
     }
 

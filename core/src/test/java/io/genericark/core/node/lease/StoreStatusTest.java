@@ -17,6 +17,7 @@ import io.genericark.core.node.StepResult;
 import io.genericark.core.node.machine.NodeMachine;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
+import io.genericark.core.state.StoreProblems;
 import io.genericark.core.state.StoreTiming;
 import io.genericark.core.state.StoreVote;
 import java.util.List;
@@ -86,10 +87,49 @@ class StoreStatusTest {
         assertThat(StoreStatus.of(repaired.view(), 82 * SECOND).problem()).isEmpty();
     }
 
+    @Test
+    void theProfileStoreAllowsARequest562Milliseconds() {
+        assertThat(SlowStore.limitNanos(Timing.STORE)).isEqualTo(562_500_000);
+    }
+
+    @Test
+    void slowWritesCostTheVoteAlthoughReadsAreQuick() {
+        var rest = StoreVote.resting(0, 0);
+        var first = new NodeEvent.StoreWritten("store", rest, 2, 0);
+        var view = after(after(withStore(), first, SECOND), first, SECOND);
+        assertThat(SlowStore.isInDoubt(view)).isTrue();
+        assertThat(SlowStore.problem(view)).as("one write, confirmed twice").isEmpty();
+
+        view = after(view, new NodeEvent.StoreWritten("store", rest, 3, 10 * SECOND), 11 * SECOND);
+        view = after(view, new NodeEvent.StoreRead("store", rest, 3, 12 * SECOND), 12 * SECOND);
+        view = after(
+                view,
+                new NodeEvent.AckReceived(
+                        new NodeId("b"),
+                        1,
+                        view.lease().lastRound(),
+                        view.cluster().votersVersion()),
+                12 * SECOND);
+
+        var status = StoreStatus.of(view, 12 * SECOND);
+        assertThat(SlowStore.isInDoubt(view)).isFalse();
+        assertThat(status.line().text()).startsWith("answers slowly: 1000 ms");
+        assertThat(status.votes()).isZero();
+        assertThat(status.problem())
+                .isPresent()
+                .isEqualTo(SlowStore.problem(view).map(StoreProblems::withLease));
+    }
+
+    private static NodeView after(NodeView view, NodeEvent event, long now) {
+        return NodeMachine.step(view, event, now).view();
+    }
+
     private static NodeView withStore() {
         var view = viewInClusterOf("a", "b");
         var add = new Submission(new Command.AddStore("store", StoreTiming.DEFAULT), "test", 0);
         var state = ClusterMachine.apply(view.cluster(), 2, add).state();
+        state = ClusterMachine.apply(state, 3, new Submission(new Command.Join(view.self(), 1), "test", 0))
+                .state();
         return NodeMachine.step(view, new NodeEvent.StateApplied(state), 2).view();
     }
 

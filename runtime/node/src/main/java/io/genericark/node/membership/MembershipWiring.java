@@ -8,6 +8,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.node.Activity;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeView;
+import io.genericark.core.node.lease.SlowStore;
 import io.genericark.core.node.lease.StoreStatus;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
@@ -137,7 +138,6 @@ public final class MembershipWiring {
             keys.tick();
             store.followKeys();
         });
-        node.every(Duration.ofSeconds(1), "store probe", () -> store.probe(node.state()));
         node.every(TimingAnswers.INTERVAL, "timing", new TimingAnswers(settings, node::state, log::propose)::tick);
     }
 
@@ -170,14 +170,15 @@ public final class MembershipWiring {
             return now.activity() == Activity.HOLDING
                     && now.lease().runs(node.clocks().bootNanos());
         });
+        node.every(Duration.ofSeconds(1), "store probe", () -> store.probe(view.get()));
         node.problems()
                 .ask(() -> StoreStatus.of(view.get(), node.clocks().bootNanos()).problem().stream()
                         .toList());
     }
 
-    /** Why this node cannot write the store now. Blocks. */
-    public Optional<Diagnostic> tryStore() {
-        return store.tryWrite(node.state());
+    /** Why this node cannot write the store now, or not quickly enough. Blocks. */
+    public Optional<Diagnostic> tryStore(Supplier<NodeView> view) {
+        return store.tryWrite(node.state()).or(() -> SlowStore.problem(view.get()));
     }
 
     public OwnAddress address() {

@@ -5,6 +5,8 @@ import io.genericark.consensus.RatisConsensus;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.node.lease.SlowStore;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.StoreChange;
 import io.genericark.core.state.StoreVote;
@@ -340,8 +342,10 @@ final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     /** Writes the store that votes when that is due. To be called about every second. */
-    void probe(ClusterState state) {
-        var _ = probeOf(state).map(StoreProbe::tick);
+    void probe(NodeView view) {
+        var probe = probeOf(view.cluster());
+        probe.filter(_ -> SlowStore.isInDoubt(view)).ifPresent(StoreProbe::hurry);
+        var _ = probe.map(StoreProbe::tick);
     }
 
     /** Writes it now, and returns why that failed. Blocks. */

@@ -90,11 +90,13 @@ final class NodeReports {
 
     /**
      * A lease proves that there is a majority. A node that is joining has none, and goes by the leader and the heartbeats: a node
-     * that is cut off still knows a leader until its election timeout, well after its lease has ended.
+     * that is cut off still knows a leader until its election timeout, well after its lease has ended. The only voter is a majority, however long it has stood still.
      */
     NodeReport.Quorum quorum() {
         var joined = view.isCurrent();
-        var reached = joined ? view.lease().runs(now) : consensus.leader().isPresent() && hearsMajority();
+        var reached = joined
+                ? view.cluster().majority() == 1 || view.lease().runs(now)
+                : consensus.leader().isPresent() && hearsMajority();
         return reached ? NodeReport.Quorum.YES : NodeReport.Quorum.NO;
     }
 

@@ -1,12 +1,14 @@
 package io.genericark.node.stall;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.core.node.Latency;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -16,11 +18,15 @@ final class DiskProbe {
 
     private final Path file;
     private final LongSupplier bootNanos;
+    private final Duration limit;
     private volatile OptionalLong waitingSince = OptionalLong.empty();
     private volatile OptionalLong writtenAt = OptionalLong.empty();
     private volatile List<Diagnostic> problems = List.of();
+    private volatile Latency latency = Latency.OF_DISK;
 
-    DiskProbe(Path stateDir, LongSupplier bootNanos) {
+    /** @param electionTimeout the longest; within it a voter must flush twice, the file with its vote and the directory */
+    DiskProbe(Path stateDir, LongSupplier bootNanos, Duration electionTimeout) {
+        this.limit = electionTimeout.dividedBy(2);
         this.file = stateDir.resolve("disk-probe");
         this.bootNanos = bootNanos;
     }
@@ -32,7 +38,9 @@ final class DiskProbe {
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
             out.write(ByteBuffer.allocate(Long.BYTES).putLong(now).array());
             out.getFD().sync();
-            writtenAt = OptionalLong.of(bootNanos.getAsLong());
+            var end = bootNanos.getAsLong();
+            writtenAt = OptionalLong.of(end);
+            latency = latency.with(end - now, limit.toNanos());
             problems = List.of();
         } catch (IOException e) {
             problems = List.of(Diagnostic.error(
@@ -52,6 +60,17 @@ final class DiskProbe {
     /** When the last successful write ended. */
     OptionalLong writtenAt() {
         return writtenAt;
+    }
+
+    /** Present while this node would vote too late. */
+    Optional<Diagnostic> slowness() {
+        return latency.isTooSlow()
+                ? Optional.of(Diagnostic.warning(
+                        "the state disk is too slow for an election",
+                        "writes have taken more than " + limit.toMillis()
+                                + " ms, so a failover may be late or impossible",
+                        "take load off that disk, or move state-dir to a faster one"))
+                : Optional.empty();
     }
 
     /** Why the last write failed, if it did. */

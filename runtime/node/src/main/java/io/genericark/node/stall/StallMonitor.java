@@ -43,7 +43,10 @@ public final class StallMonitor {
     public StallMonitor(NodeContext node, LongSupplier incarnation) {
         this.node = node;
         this.incarnation = incarnation;
-        disk = new DiskProbe(node.directory().path(), node.clocks()::bootNanos);
+        disk = new DiskProbe(
+                node.directory().path(),
+                node.clocks()::bootNanos,
+                node.settings().electionTimeoutMax());
     }
 
     public void start(HeartbeatPaths paths) {
@@ -51,6 +54,9 @@ public final class StallMonitor {
         node.every(INTERVAL, "stalls", () -> report(paths));
         node.every(INTERVAL, "stalled leader", this::stepDownWhenStalled);
         node.problems().ask(disk::problems);
+        node.problems()
+                .ask(() -> disk.slowness().filter(_ -> node.state().nodes().size() > 1).stream()
+                        .toList());
         node.problems().ask(this::forTheLog);
         node.problems().askUnreplicated(this::notInTheLog);
     }

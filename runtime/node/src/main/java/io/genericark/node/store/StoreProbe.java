@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Writes an idle store at intervals, because a read does not show whether this node could take the vote. Reads it after each write of
- * the other node, so that taking the vote still needs only one request. Thread-safe; never blocks.
+ * the other node, so that taking the vote usually needs only one request. Thread-safe; never blocks.
  */
 public final class StoreProbe {
     static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -19,6 +19,7 @@ public final class StoreProbe {
     private final LongSupplier bootNanos;
     private final Consumer<StoreAnswer> answers;
     private long dueAt = Long.MIN_VALUE;
+    private long retryAt = Long.MIN_VALUE;
     private long readFor;
     private CompletableFuture<StoreAnswer> last = CompletableFuture.completedFuture(new StoreAnswer.Overtaken());
 
@@ -28,6 +29,11 @@ public final class StoreProbe {
         this.user = user;
         this.bootNanos = bootNanos;
         this.answers = answers;
+    }
+
+    /** Shortens the wait for the next write to that after a failure. */
+    public synchronized void hurry() {
+        dueAt = retryAt;
     }
 
     /** To be called about every second. Returns the newest request. */
@@ -46,19 +52,30 @@ public final class StoreProbe {
         return last;
     }
 
-    /** Writes now, unless a node has the vote: then that node's own writes are the test. */
+    /**
+     * Writes now, unless a node has the vote: then that node's own writes are the test. Reading and writing are two tasks, so that a node
+     * that needs the vote meanwhile waits for one request only.
+     */
     public synchronized CompletableFuture<StoreAnswer> write() {
-        last = session.rewriteAtRest().thenApply(answer -> {
-            schedule(answer instanceof StoreAnswer.Written ? INTERVAL : RETRY);
-            return answer instanceof StoreAnswer.Written || answer instanceof StoreAnswer.Seen
-                    ? passOn(answer)
-                    : answer;
-        });
+        last = session.read()
+                .thenApply(this::passOnSuccess)
+                .thenCompose(read ->
+                        read instanceof StoreAnswer.Seen seen && seen.vote().of() == null
+                                ? session.rewriteAtRest().thenApply(this::passOnSuccess)
+                                : CompletableFuture.completedFuture(read))
+                .thenApply(this::scheduleAfter);
         return last;
     }
 
-    private synchronized void schedule(Duration after) {
-        dueAt = bootNanos.getAsLong() + after.toNanos();
+    private synchronized StoreAnswer scheduleAfter(StoreAnswer answer) {
+        var now = bootNanos.getAsLong();
+        retryAt = now + RETRY.toNanos();
+        dueAt = answer instanceof StoreAnswer.Written ? now + INTERVAL.toNanos() : retryAt;
+        return answer;
+    }
+
+    private StoreAnswer passOnSuccess(StoreAnswer answer) {
+        return answer instanceof StoreAnswer.Written || answer instanceof StoreAnswer.Seen ? passOn(answer) : answer;
     }
 
     private StoreAnswer passOn(StoreAnswer answer) {

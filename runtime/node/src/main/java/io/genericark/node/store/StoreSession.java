@@ -126,18 +126,10 @@ public final class StoreSession implements AutoCloseable {
         });
     }
 
-    /**
-     * Writes the object as it is, if its vote rests. Otherwise answers with {@link StoreAnswer.Seen}. Reading and writing are two tasks, so
-     * that a node that needs the vote meanwhile waits for one request only.
-     */
+    /** Writes the object as it was last seen, if its vote rests. Otherwise answers with {@link StoreAnswer.Seen}. */
     CompletableFuture<StoreAnswer> rewriteAtRest() {
-        return read().thenCompose(answer -> answer instanceof StoreAnswer.Seen seen
-                ? rewriteAtRest(seen.askedAt())
-                : CompletableFuture.completedFuture(answer));
-    }
-
-    private CompletableFuture<StoreAnswer> rewriteAtRest(long askedAt) {
         return ask(() -> {
+            var askedAt = bootNanos.getAsLong();
             var now = client.known();
             for (var i = 0; i < MAX_OVERTAKEN && now.record().vote().of() == null; i++) {
                 if (client.replace(now, now.record().next(now.record().vote()))) {

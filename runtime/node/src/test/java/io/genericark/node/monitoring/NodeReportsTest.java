@@ -56,18 +56,33 @@ class NodeReportsTest {
         assertThat(quorum(Optional.empty(), Map.of("b", NOW, "c", NOW))).isEqualTo(Quorum.NO);
     }
 
+    @Test
+    void theOnlyVoterHasQuorumHoweverLongItHasStoodStill() {
+        var consensus = new ConsensusView(RaftRole.LEADER, Optional.of(new PeerId("a")), 1, 1, 1, List.of());
+        var view = view(Stream.of("a"));
+        var join = new Submission(new Command.Join(view.self(), 1), "test", 0);
+        var joined = new NodeEvent.StateApplied(
+                ClusterMachine.apply(view.cluster(), 2, join).state());
+        view = NodeMachine.step(view, joined, 2).view();
+
+        assertThat(new NodeReports(view, consensus, List.of(), new PeerVersions(), NOW).quorum())
+                .isEqualTo(Quorum.YES);
+    }
+
     private static Quorum quorum(Optional<PeerId> leader, Map<String, Long> heardAt) {
         var peers = new TreeMap<String, PathStatistics.PeerOnPath>();
         heardAt.forEach((peer, at) ->
                 peers.put(peer, new PathStatistics.PeerOnPath(1, OptionalLong.of(at), OptionalLong.empty(), true)));
         var path = new PathStatistics(0, new InetSocketAddress(0), true, 0, Map.of(), peers);
         var consensus = new ConsensusView(RaftRole.FOLLOWER, leader, 1, 1, 1, List.of());
-        return new NodeReports(view(), consensus, List.of(path), new PeerVersions(), NOW).quorum();
+        return new NodeReports(
+                        view(Stream.of("a", "b", "c", "d", "e")), consensus, List.of(path), new PeerVersions(), NOW)
+                .quorum();
     }
 
-    private static NodeView view() {
+    private static NodeView view(Stream<String> nodes) {
         var members = new TreeMap<NodeId, NodeRole>();
-        Stream.of("a", "b", "c", "d", "e").forEach(node -> members.put(new NodeId(node), NodeRole.VOTER));
+        nodes.forEach(node -> members.put(new NodeId(node), NodeRole.VOTER));
         var form = new Submission(new Command.Form("test", Timing.DEFAULT, members), "test", 0);
         var state = ClusterMachine.apply(ClusterState.EMPTY, 1, form).state();
         var started = NodeView.started(new NodeId("a"), 1, Timing.DEFAULT, QuorumLoss.RELEASE, Safeguard.ALL, 0);

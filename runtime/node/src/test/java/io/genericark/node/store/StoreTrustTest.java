@@ -151,7 +151,7 @@ class StoreTrustTest {
         probe.tick().join();
         now.addAndGet(StoreProbe.INTERVAL.toNanos() - 1);
         probe.tick().join();
-        assertThat(answers).singleElement().isInstanceOf(StoreAnswer.Written.class);
+        assertThat(answers).hasExactlyElementsOfTypes(StoreAnswer.Seen.class, StoreAnswer.Written.class);
 
         a.path.behaves(Network.DENIES_WRITES);
         now.incrementAndGet();
@@ -161,7 +161,13 @@ class StoreTrustTest {
         a.path.behaves(Network.FINE);
         now.addAndGet(StoreProbe.RETRY.toNanos());
         probe.tick().join();
-        assertThat(answers).hasSize(2).allMatch(StoreAnswer.Written.class::isInstance);
+        assertThat(answers).filteredOn(StoreAnswer.Written.class::isInstance).hasSize(2);
+
+        probe.hurry();
+        probe.tick().join();
+        now.addAndGet(StoreProbe.RETRY.toNanos());
+        probe.tick().join();
+        assertThat(answers).filteredOn(StoreAnswer.Written.class::isInstance).hasSize(3);
     }
 
     @Test

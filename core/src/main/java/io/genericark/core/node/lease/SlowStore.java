@@ -1,0 +1,44 @@
+package io.genericark.core.node.lease;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Timing;
+import io.genericark.core.node.NodeView;
+import java.util.Optional;
+
+/**
+ * Whether the store answers quickly enough to save the lease of an owner whose peer fails.
+ *
+ * <p>The owner asks for the vote after some missed heartbeats, and must have it before its lease ends. That takes one write. But if the peer has
+ * just written, the write is refused, and a read and another write follow. They may all have to wait for a request that is under way.
+ */
+public final class SlowStore {
+    private static final int REQUESTS = 4;
+
+    private SlowStore() {}
+
+    /** How long one read or write may take. */
+    public static long limitNanos(Timing timing) {
+        return Math.max(0, timing.leaseNanos() - StoreLease.gapNanos(timing)) / REQUESTS;
+    }
+
+    /** True while the store should be tried more often than usual. Not while it stays slow: each try may then delay the taking of the vote. */
+    public static boolean isInDoubt(NodeView view) {
+        var limit = limitNanos(view.cluster().timing());
+        return view.store().reads().isInDoubt(limit) || view.store().writes().isInDoubt(limit);
+    }
+
+    /** It has no measurement in it: each change of a problem is a command in the log. */
+    public static Optional<Diagnostic> problem(NodeView view) {
+        if (view.cluster().store() == null
+                || !view.store().isTooSlow()
+                || !view.safeguards().contains(Safeguard.SLOW_STORE_IS_A_PROBLEM)) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                "the store is too slow to save a lease",
+                "reads or writes have taken more than "
+                        + limitNanos(view.cluster().timing()) / 1_000_000 + " ms",
+                "check the store and the network, or move it: ark store renew ADDRESS"));
+    }
+}
