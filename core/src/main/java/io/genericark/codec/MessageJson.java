@@ -4,10 +4,12 @@ import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
 import io.genericark.core.MessageCode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.deser.std.StdDeserializer;
 import tools.jackson.databind.ser.std.StdSerializer;
@@ -16,15 +18,18 @@ import tools.jackson.databind.ser.std.StdSerializer;
  * A message is its code and its values, its template and its values, or without values a string. Codes are written only where the attribute
  * {@link #CODES} says that every reader knows them. Elsewhere {@link LegacyTexts} stand for them, so a message is read back the same at every
  * format level.
+ *
+ * <p>Among values, a string of one word is a literal and a longer one is not. The opposite case is written as a template without values,
+ * which earlier versions read as they read the string. Only a log or snapshot without codes never has it, and so has their bytes.
  */
 final class MessageJson {
     static final String CODES = "codes";
 
     private MessageJson() {}
 
-    private record Parts(String template, List<Message> values) {}
+    private record Parts(String template, List<?> values) {}
 
-    private record Coded(MessageCode code, List<Message> values) {}
+    private record Coded(MessageCode code, List<?> values) {}
 
     static class Serializer extends StdSerializer<Message> {
         Serializer() {
@@ -33,17 +38,15 @@ final class MessageJson {
 
         @Override
         public void serialize(Message message, JsonGenerator to, SerializationContext context) {
-            var hasCodes = Boolean.TRUE.equals(context.getAttribute(CODES));
-            var code = message.code();
-            if (hasCodes && code != null) {
-                context.writeValue(to, new Coded(code, message.values()));
-                return;
-            }
-            var words = hasCodes ? message : withoutCodes(message);
-            if (words.values().isEmpty() && !(hasCodes && passesForOurs(words))) {
-                to.writeString(words.template());
+            var codes = (Boolean) context.getAttribute(CODES);
+            var words = Boolean.TRUE.equals(codes) ? message : withoutCodes(message);
+            var text = words.template();
+            if (words.code() != null || !words.values().isEmpty() || (words.isLiteral() && text.contains(" "))) {
+                context.writeValue(to, stored(words, codes));
+            } else if (Boolean.TRUE.equals(codes) && LegacyTexts.read(text).code() != null) {
+                context.writeValue(to, new Parts(text, List.of())); // the words of a kit would be read back with a code
             } else {
-                context.writeValue(to, new Parts(words.template(), words.values()));
+                to.writeString(text);
             }
         }
 
@@ -51,10 +54,23 @@ final class MessageJson {
             return LegacyTexts.worded(message);
         }
 
-        /** As a string, the words of a kit or a user would be read back with a code. */
-        private static boolean passesForOurs(Message words) {
-            return LegacyTexts.read(words.template()).code() != null;
+        private static Object stored(Message message, @Nullable Boolean codes) {
+            var values =
+                    message.values().stream().map(value -> stored(value, codes)).toList();
+            var code = message.code();
+            if (code != null) {
+                return new Coded(code, values);
+            }
+            var text = message.template();
+            var read = value(text);
+            var isString = Boolean.FALSE.equals(codes)
+                    || (read.isLiteral() == message.isLiteral() && (codes == null || read.code() == null));
+            return values.isEmpty() && isString ? text : new Parts(text, values);
         }
+    }
+
+    private static Message value(String text) {
+        return text.contains(" ") ? LegacyTexts.read(text, List.of()) : Message.literal(text);
     }
 
     /** For a property that earlier versions read as a string. */
@@ -72,18 +88,27 @@ final class MessageJson {
 
         @Override
         public Message deserialize(JsonParser from, DeserializationContext context) {
-            if (from.hasToken(JsonToken.VALUE_STRING)) {
-                return read(from.getString());
+            return from.hasToken(JsonToken.VALUE_STRING)
+                    ? read(from.getString())
+                    : message(context.readTree(from), context);
+        }
+
+        private static Message message(JsonNode tree, DeserializationContext context) {
+            if (tree.isString()) {
+                return value(tree.asString());
             }
-            var tree = context.readTree(from);
+            var values = tree.path("values")
+                    .valueStream()
+                    .map(value -> message(value, context))
+                    .toList();
             if (tree.has("code")) {
-                var coded = context.readTreeAsValue(tree, Coded.class);
-                return Message.of(coded.code(), coded.values().toArray());
+                return Message.of(context.readTreeAsValue(tree, Coded.class).code(), values.toArray());
             }
-            var parts = context.readTreeAsValue(tree, Parts.class);
-            return parts.values().isEmpty()
-                    ? Message.of(parts.template())
-                    : LegacyTexts.read(parts.template(), parts.values());
+            var template = context.readTreeAsValue(tree, Parts.class).template();
+            if (values.isEmpty()) {
+                return template.contains(" ") ? Message.literal(template) : Message.of(template);
+            }
+            return LegacyTexts.read(template, values);
         }
 
         Message read(String text) {

@@ -63,8 +63,8 @@ public record Diagnostic(Severity severity, Message title, String why, String ne
 
     /** The sentence as a template with values. */
     public Message message() {
-        var text = why.isEmpty() ? Message.of("{}", title) : Message.of("{}: {}", title, why);
-        return next.isEmpty() ? text : Message.of("{}. Next: {}", text, next);
+        var text = why.isEmpty() ? Message.of("{}", title) : Message.of("{}: {}", title, Message.unstructured(why));
+        return next.isEmpty() ? text : Message.of("{}. Next: {}", text, Message.unstructured(next));
     }
 
     /** The same problem, introduced as one of this machine. */

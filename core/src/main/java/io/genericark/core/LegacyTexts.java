@@ -25,6 +25,7 @@ public final class LegacyTexts {
             MessageCode.CHECK_UNANSWERED,
             MessageCode.SERVICE_SILENT,
             MessageCode.SILENT_SERVICE_STAYS,
+            MessageCode.REHEARSAL_WORSE,
             MessageCode.PLAN_NOT_REHEARSED);
 
     private LegacyTexts() {}
@@ -56,6 +57,7 @@ public final class LegacyTexts {
             case GIVEN_UP -> "{} of {} failed on {}: {}";
             case SWITCHOVER_REQUESTED -> "switchover to {} requested: {}";
             case NOT_BACK_AFTER_DRILL -> "{} is not back on {}. Next: ark switchover {} --to {}";
+            case REHEARSAL_WORSE -> "the rehearsal of {} got worse: {}";
             case PLAN_NOT_REHEARSED -> "its plan";
         };
     }
@@ -63,16 +65,22 @@ public final class LegacyTexts {
     /** The message without codes, in the frozen words. */
     public static Message worded(Message message) {
         var code = message.code();
-        return new Message(
-                code == null ? message.template() : sentence(code),
-                message.values().stream().map(LegacyTexts::worded).toList());
+        return message.isLiteral()
+                ? message
+                : new Message(
+                        code == null ? message.template() : sentence(code),
+                        message.values().stream().map(LegacyTexts::worded).toList());
     }
 
     /** What was stored as a template with values; it gets the code of that template. */
     public static Message read(String template, List<Message> values) {
         for (var code : MessageCode.values()) {
             if (sentence(code).equals(template) && values.isEmpty() != template.contains(PLACE)) {
-                return Message.of(code, values.toArray());
+                var isTyped = code == MessageCode.SWITCHOVER_REQUESTED
+                        && values.getLast().values().isEmpty();
+                return isTyped
+                        ? Message.of(code, values.getFirst(), values.getLast().text())
+                        : Message.of(code, values.toArray());
             }
         }
         return new Message(template, values);
@@ -83,7 +91,8 @@ public final class LegacyTexts {
         for (var code : IN_ONE_TEXT) {
             var values = values(sentence(code), text);
             if (values.isPresent()) {
-                return Message.of(code, values.get().toArray());
+                return Message.of(
+                        code, values.get().stream().map(Message::unstructured).toArray());
             }
         }
         return Message.of(text);

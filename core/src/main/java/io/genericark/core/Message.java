@@ -1,8 +1,11 @@
 package io.genericark.core;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param template whole sentences or clauses, in which {@code {}} stands for the next value; without values it is the text, word for
  *     word
  * @param code what identifies it in any wording; null if no code has to recognize it
+ * @param isLiteral true for a name, a number or the text of a user, which is never translated. Older formats do not store this, so
+ *     {@link #equals} ignores it
  */
 public record Message(
-        String template, List<Message> values, @Nullable MessageCode code) {
+        String template, List<Message> values, @Nullable MessageCode code, boolean isLiteral) {
     private static final String PLACE = "{}";
 
     public Message {
         values = List.copyOf(values);
+    }
+
+    public Message(String template, List<Message> values, @Nullable MessageCode code) {
+        this(template, values, code, false);
     }
 
     public Message(String template, List<Message> values) {
@@ -30,13 +39,26 @@ public record Message(
         return new Message(code.template(), of("", values).values(), code);
     }
 
-    /** A message among the values stays one; everything else becomes its text. */
+    /** A message among the values stays one; everything else becomes a {@linkplain #literal literal}. */
     public static Message of(String template, @Nullable Object... values) {
         return new Message(template, Stream.of(values).map(Message::value).toList());
     }
 
+    public static Message of(Exception failure) {
+        return unstructured(String.valueOf(failure.getMessage()));
+    }
+
+    /** A text that has arrived as a string, and may have sentences of ark in it. One word is a literal. */
+    public static Message unstructured(String text) {
+        return text.contains(" ") ? of(text) : literal(text);
+    }
+
     private static Message value(@Nullable Object value) {
-        return value instanceof Message message ? message : new Message(String.valueOf(value), List.of());
+        return value instanceof Message message ? message : literal(String.valueOf(value));
+    }
+
+    public static Message literal(String text) {
+        return new Message(text, List.of(), null, !text.isEmpty());
     }
 
     /** All of these messages, separated by semicolons. */
@@ -48,7 +70,7 @@ public record Message(
 
     /** These names, separated by spaces. */
     public static Message words(Collection<?> names) {
-        return of(names.stream().map(Object::toString).collect(Collectors.joining(" ")));
+        return literal(names.stream().map(Object::toString).collect(Collectors.joining(" ")));
     }
 
     public boolean isEmpty() {
@@ -80,8 +102,34 @@ public record Message(
         return !values.isEmpty() && template.startsWith(PLACE + ";") ? values.getFirst() : this;
     }
 
+    /**
+     * The keys by which a catalogue may know it: itself, then with the templates of its values written into its own, level by level. All
+     * have the same text.
+     */
+    public List<Message> forms() {
+        var forms = new ArrayList<>(List.of(this));
+        while (!forms.getLast().values.stream().allMatch(Message::staysValue)) {
+            var last = forms.getLast();
+            forms.add(new Message(
+                    last.filled(value -> value.staysValue() ? PLACE : value.template),
+                    last.values.stream()
+                            .flatMap(value -> value.staysValue() ? Stream.of(value) : value.values.stream())
+                            .toList()));
+        }
+        return forms;
+    }
+
+    private boolean staysValue() {
+        return isLiteral || (values.isEmpty() && template.contains(PLACE));
+    }
+
     /** The message in English. */
     public String text() {
+        return filled(Message::text);
+    }
+
+    /** The template, with this text for each value. */
+    public String filled(Function<Message, String> textOf) {
         var text = new StringBuilder();
         var from = 0;
         for (var value : values) {
@@ -89,10 +137,23 @@ public record Message(
             if (place < 0) {
                 break;
             }
-            text.append(template, from, place).append(value.text());
+            text.append(template, from, place).append(textOf.apply(value));
             from = place + PLACE.length();
         }
         return text.append(template, from, template.length()).toString();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Message that
+                && code == that.code
+                && template.equals(that.template)
+                && values.equals(that.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(template, values);
     }
 
     @Override

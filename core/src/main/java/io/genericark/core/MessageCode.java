@@ -33,6 +33,7 @@ public enum MessageCode {
     /** A reason without values is the text of a user. */
     SWITCHOVER_REQUESTED("switchover to {} requested: {}"),
     NOT_BACK_AFTER_DRILL("{} is not back on {}. Next: ark switchover {} --to {}"),
+    REHEARSAL_WORSE("the rehearsal of {} got worse: {}"),
     PLAN_NOT_REHEARSED("its plan");
 
     private final String template;

@@ -36,10 +36,10 @@ public record CatalogueEntry(
                 .map(this::whole)
                 .map(template -> Message.of(
                         template,
-                        IntStream.rangeClosed(1, new Template(template).places())
+                        IntStream.rangeClosed(1, template.split("\\{}", -1).length - 1)
                                 .mapToObj(place -> "%" + place)
                                 .toArray()))
-                .map(language::text)
+                .map(message -> language.text(message.text())) // it may be the beginnings of several templates
                 .distinct()
                 .toList();
     }

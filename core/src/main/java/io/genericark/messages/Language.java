@@ -2,6 +2,7 @@ package io.genericark.messages;
 
 import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,8 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The language of text for people. The catalogue {@code ja.json} maps English templates to Japanese ones, in which {@code {2}} is the second
- * value. A text without values is {@linkplain MessageParser searched for templates}. What the catalogue lacks stays English: the words of
- * kits and of the operating system, for example. {@linkplain UserTexts What a user has typed} is never translated.
+ * value. A literal is never translated, and a template that the catalogue lacks stays English. Only a text that has arrived without its
+ * template goes to the {@link MessageParser}.
  */
 public enum Language {
     ENGLISH,
@@ -63,20 +64,12 @@ public enum Language {
     }
 
     public String text(Message message) {
-        if (this == ENGLISH) {
-            return message.text();
-        }
-        var typed = new UserTexts();
-        return typed.restore(japanese(structured(LegacyTexts.worded(typed.hide(message)))));
+        return this == ENGLISH ? message.text() : japanese(LegacyTexts.worded(message));
     }
 
     /** A text that ark has put together itself, and that begins with no words of a kit or a user. */
     public String ownText(String text) {
-        if (this == ENGLISH) {
-            return text;
-        }
-        var typed = new UserTexts();
-        return typed.restore(japanese(Parser.ENGLISH.parseOwn(typed.hide(text))));
+        return this == ENGLISH ? text : japanese(Parser.ENGLISH.parseOwn(text));
     }
 
     /** The English templates that have a translation. */
@@ -84,49 +77,29 @@ public enum Language {
         return Catalogue.JAPANESE.keySet();
     }
 
-    /** The message, with the templates that are in its texts. */
-    private static Message structured(Message given) {
-        var message = WholeSentences.of(given, templates());
-        var isKnown = Catalogue.JAPANESE.containsKey(message.template());
-        if (!isKnown && message.values().stream().allMatch(Language::isName)) {
-            return message.template().indexOf(' ') < 0 ? message : Parser.ENGLISH.parse(message.text());
-        }
-        return new Message(
-                message.template(),
-                message.values().stream()
-                        .map(value -> isName(value) ? value : structured(value))
-                        .toList());
-    }
-
+    /** The longest template wins, because the parts of a sentence translate badly one by one. */
     private static String japanese(Message message) {
-        return japanese(message, false);
+        if (message.isLiteral()) {
+            return message.template();
+        }
+        for (var form : message.forms().reversed()) {
+            var translated = Catalogue.JAPANESE.get(form.template());
+            if (translated != null) {
+                return filled(translated, form.values());
+            }
+        }
+        return message.values().isEmpty() && message.template().indexOf(' ') >= 0
+                ? japanese(Parser.ENGLISH.parse(message.template()))
+                : message.filled(Language::japanese);
     }
 
-    /** @param isDetail true within a sentence that is translated, which may quote the words of a kit */
-    private static String japanese(Message message, boolean isDetail) {
-        var translated = Catalogue.JAPANESE.get(message.template());
-        var hasDetails =
-                isDetail || (translated != null && message.values().size() > 1 && !Connectives.isConnective(message));
-        var values = message.values().stream()
-                .map(value -> isName(value) ? value.template() : japanese(value, hasDetails))
-                .toList();
-        if (!isDetail && Connectives.followsEnglish(message, values)) {
-            return message.text();
-        }
-        if (translated == null || Connectives.precedesEnglish(message, values)) {
-            return Message.of(message.template(), values.toArray()).text();
-        }
+    private static String filled(String translated, List<Message> values) {
         var next = new AtomicInteger();
         return PLACE.matcher(translated).replaceAll(place -> {
             var index = place.group().equals("{}")
                     ? next.getAndIncrement()
                     : place.group().charAt(1) - '1';
-            return Matcher.quoteReplacement(index < values.size() ? values.get(index) : place.group());
+            return Matcher.quoteReplacement(index < values.size() ? japanese(values.get(index)) : place.group());
         });
-    }
-
-    /** A single word may be the name of a resource or node, which must stay as it is. */
-    private static boolean isName(Message value) {
-        return value.values().isEmpty() && value.template().indexOf(' ') < 0;
     }
 }

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,18 +20,22 @@ import java.util.regex.Pattern;
 /** The numbers of events, problems and alerts, with cause and action. Read from {@code catalogue.txt} on first use. Thread-safe. */
 public final class MessageCatalogue {
     private static final String PREFIX = "ARK";
-    private static final Pattern ON_NODE = Pattern.compile("on [^ ]+, ");
+
+    /** A problem of a node has the same number on that node and in the cluster. */
+    private static final Pattern ON_NODE = Pattern.compile("^on [^ ]+, ");
+
+    /** Where a reason or advice may follow the sentence that has the number. */
+    private static final Pattern END_OF_CLAUSE = Pattern.compile("[:;.,]( |$)| \\(|$");
 
     private final SortedMap<String, CatalogueEntry> entries = new TreeMap<>();
 
-    /** The most specific first. */
-    private final List<Wording> wordings = new ArrayList<>();
-
-    private record Wording(Template template, CatalogueEntry entry) {}
+    /** The numbers by template. */
+    private final Map<String, String> numbers = new HashMap<>();
 
     private static final class Shipped {
         static final MessageCatalogue CATALOGUE =
                 new MessageCatalogue(new String(Resources.read("catalogue.txt"), StandardCharsets.UTF_8));
+        static final MessageParser PARSER = new MessageParser(CATALOGUE.numbers.keySet());
     }
 
     /** Throws an {@link IllegalArgumentException} for an entry that is incomplete, and for a number that is used twice. */
@@ -40,25 +46,54 @@ public final class MessageCatalogue {
                 add(entry(lines));
             }
         }
-        wordings.sort(Comparator.comparingInt(wording -> -wording.template().length()));
     }
 
     public static MessageCatalogue get() {
         return Shipped.CATALOGUE;
     }
 
-    /** The number of the message with this English text; empty if it has none. */
-    public static String numberOf(String message) {
-        return get().entryOf(message).map(CatalogueEntry::number).orElse("");
+    /** Empty if it has no number. A message with a code keeps its number in any wording, and no literal decides it. */
+    public static String numberOf(Message message) {
+        var worded = LegacyTexts.worded(message);
+        return get().lookUp(worded).orElseGet(() -> numberOf(withoutForeignText(worded)));
     }
 
-    /** A message with a code keeps its number in any wording. */
-    public static String numberOf(Message message) {
-        return numberOf(LegacyTexts.worded(message).text());
+    /** For a text that has arrived without its template. */
+    public static String numberOf(String text) {
+        return Shipped.PARSER
+                .beginning(ON_NODE.matcher(text).replaceFirst(""))
+                .or(() -> Shipped.PARSER.beginning(text))
+                .map(get().numbers::get)
+                .orElse("");
+    }
+
+    /** The number of the longest template that is the first clauses of the message. */
+    Optional<String> lookUp(Message message) {
+        var first = message;
+        while (!first.values().isEmpty() && first.template().startsWith("{}")) {
+            first = first.values().getFirst();
+        }
+        if (first.values().isEmpty() && !first.isLiteral() && !numbers.containsKey(first.template())) {
+            return Optional.empty();
+        }
+        return message.forms().stream()
+                .filter(form -> !form.isLiteral())
+                .map(form -> ON_NODE.matcher(form.template()).replaceFirst(""))
+                .flatMap(key -> END_OF_CLAUSE.matcher(key).results().map(end -> key.substring(0, end.start())))
+                .filter(numbers::containsKey)
+                .max(Comparator.comparingInt(String::length))
+                .map(numbers::get);
+    }
+
+    /** Earlier versions send some words of a sentence, such as a state, as values. So only a literal of one word is kept. */
+    private static String withoutForeignText(Message message) {
+        return message.isLiteral() && message.template().indexOf(' ') >= 0
+                ? "?"
+                : message.filled(MessageCatalogue::withoutForeignText);
     }
 
     /** The text as a line of a log: behind its number, if it has one. */
-    public static String numbered(String message) {
+    public static String numbered(Message message) {
         return (numberOf(message) + " " + message).strip();
     }
 
@@ -73,26 +108,11 @@ public final class MessageCatalogue {
         return Optional.ofNullable(entries.get(typed.startsWith(PREFIX) ? typed : PREFIX + typed));
     }
 
-    /** The entry of the message with this English text. A problem of a node has the same one on that node and in the cluster. */
-    public Optional<CatalogueEntry> entryOf(String message) {
-        var node = ON_NODE.matcher(message);
-        return node.lookingAt() ? find(message.substring(node.end())).or(() -> find(message)) : find(message);
-    }
-
-    private Optional<CatalogueEntry> find(String message) {
-        for (var wording : wordings) {
-            if (wording.template().begins(message)) {
-                return Optional.of(wording.entry());
-            }
-        }
-        return Optional.empty();
-    }
-
     private void add(CatalogueEntry entry) {
         if (entries.put(entry.number(), entry) != null) {
             throw new IllegalArgumentException(entry.number() + " is used twice");
         }
-        entry.templates().forEach(template -> wordings.add(new Wording(new Template(template), entry)));
+        entry.templates().forEach(template -> numbers.put(template, entry.number()));
     }
 
     private static CatalogueEntry entry(List<String> lines) {

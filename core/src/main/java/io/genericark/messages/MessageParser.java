@@ -3,19 +3,23 @@ package io.genericark.messages;
 import io.genericark.core.Message;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the templates in an English text: the reverse of {@link Message#text}. The history, the problems of nodes and alerts are stored as
- * text, and can be translated only in this way. Of several readings it takes the one that leaves the least text unexplained. Thread-safe.
+ * Reads English back, for a text that arrives without its template: what earlier versions have stored or send, and what the runtime passes
+ * on as a string, such as diagnostics, alerts and the results of kits. No decision uses it. Of several readings it takes the one that leaves
+ * the least text unexplained, and that rest becomes a literal. Thread-safe.
  */
 public final class MessageParser {
     /** A kit might write a shorter template by chance, and mean something else. */
@@ -44,20 +48,31 @@ public final class MessageParser {
     private static final String COMMA = "{}, {}";
     private static final List<String> JOINTS = List.of("{}: {}", "{}; {}", "{}. {}", COMMA, "{} ({})");
 
+    /** A text does not show where a user's reason ends: it is all the rest, unless the cluster has then chosen another node. */
+    private static final String END_OF_REASON =
+            "(?=(?:, but [^;]*)?; [^ ]+ has the best priority \\([0-9]+\\) of the nodes that can take it|\\z)";
+
+    private static final Pattern REASON =
+            Pattern.compile("(?s)(switchover to [^ ]+ requested: |switchover of [^ ]+ to [^;]+? because of )"
+                    + "(?!(?:drill [0-9]+|scheduled for [0-9][-+:0-9A-Z ]*)" + END_OF_REASON + ")(.+?)"
+                    + END_OF_REASON);
+
+    /** Stands for the spaces of a user's reason, which so is one word. */
+    private static final char GLUE = '\uFFFF';
+
     private final Set<String> phrases;
     private final List<Template> templates;
 
     /** @param unknown how many characters no template explains */
     private record Reading(Message message, int unknown, boolean isKnown) {
         static Reading of(String text, int unknown, boolean isKnown) {
-            return new Reading(Message.of(text), unknown, isKnown);
+            return new Reading(Message.literal(text.replace(GLUE, ' ')), unknown, isKnown);
         }
     }
 
     public MessageParser(Collection<String> known) {
         phrases = Set.copyOf(known);
         templates = Stream.concat(known.stream(), JOINTS.stream())
-                .filter(text -> text.contains("{}"))
                 .distinct()
                 .map(Template::new)
                 .filter(template -> template.words() > 0 || JOINTS.contains(template.text()) || isEnding(template))
@@ -65,14 +80,37 @@ public final class MessageParser {
                 .toList();
     }
 
-    /** A message with this text. It has no values if no template fits. */
+    /** A message with this text. It is a literal if no template fits, or if it continues a sentence that is not ark's. */
     public Message parse(String text) {
-        return new Search(text, "").read(text).map(Reading::message).orElse(Message.of(text));
+        var message = read(text, "");
+        var first = message.template().matches("\\{}(\\. |, but ).*")
+                ? message.values().getFirst()
+                : message;
+        return first.isLiteral() && first.template().contains(" ") ? Message.literal(text) : message;
     }
 
     /** The same for a text that is known to be ark's own, so that even the shortest template may be the whole of it. */
     public Message parseOwn(String text) {
-        return new Search(text, text).read(text).map(Reading::message).orElse(Message.of(text));
+        return read(text, glued(text));
+    }
+
+    private Message read(String text, String own) {
+        var glued = glued(text);
+        return new Search(glued, own).read(glued).map(Reading::message).orElse(Message.literal(text));
+    }
+
+    private static String glued(String text) {
+        return REASON.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) + String.valueOf(found.group(2)).replace(' ', GLUE)));
+    }
+
+    /** The longest of the templates with which the text begins. A reason or advice may follow it. */
+    Optional<String> beginning(String text) {
+        return templates.stream()
+                .filter(template -> template.words() > 0 && template.begins(text))
+                .map(Template::text)
+                .findFirst();
     }
 
     /** The reading of one text. */
@@ -85,12 +123,14 @@ public final class MessageParser {
 
         Search(String whole, String own) {
             this.own = own;
-            candidates = templates.stream().filter(each -> each.mayBeIn(whole)).toList();
+            candidates = templates.stream()
+                    .filter(each -> each.places() > 0 && each.mayBeIn(whole))
+                    .toList();
         }
 
         Optional<Reading> read(String text) {
             if (phrases.contains(text)) {
-                return Optional.of(Reading.of(text, 0, true));
+                return Optional.of(new Reading(Message.of(text), 0, true));
             }
             var known = readings.get(text);
             if (known != null) {
@@ -170,13 +210,16 @@ public final class MessageParser {
     }
 
     private static boolean isCredible(Template template, String text, List<Reading> values) {
+        if (template.words() < DISTINCT_WORDS && template.text().contains("Next")) {
+            var advice = values.getLast(); // that of a kit keeps its label
+            return advice.isKnown() || Template.isNames(advice.message().text());
+        }
         return template.words() >= DISTINCT_WORDS
                 || SHORT.contains(template.text())
-                || template.text().contains("Next")
                 || hasKnownClause(template, values)
                 || isEnding(template)
                 || (template.words() > 0 && isAmount(values))
-                || (template.words() > 0 && MessageCatalogue.get().entryOf(text).isPresent());
+                || (template.words() > 0 && !MessageCatalogue.numberOf(text).isEmpty());
     }
 
     /** A comma also joins the words of a kit, so nothing next to it may be unknown, except in parentheses. */
@@ -216,5 +259,132 @@ public final class MessageParser {
 
     private static @Nullable Reading better(@Nullable Reading first, @Nullable Reading second) {
         return first == null || (second != null && second.unknown() < first.unknown()) ? second : first;
+    }
+
+    /**
+     * An English template, prepared for finding it in a text. A place between punctuation takes a clause, which may be a kit's own words. A
+     * place inside a sentence takes only a name or a short phrase, so the words of a kit cannot pass for the sentence around them.
+     */
+    private static final class Template {
+        private static final String PLACE = "{}";
+        private static final Pattern BEFORE_CLAUSE = Pattern.compile("(?s)|.*([:;.,?] |\\(|\\?|(although|but|then) )");
+        private static final Pattern AFTER_CLAUSE = Pattern.compile("(?s)|([:;.,)]| \\(| Next: ).*");
+        private static final Pattern WORD = Pattern.compile("\\b(?!a\\b)[A-Za-z]+");
+        private static final Set<String> PROSE = Set.of(
+                "an are be been cannot could does for from has have in is it its no not of on the to was with would"
+                        .split(" ", -1));
+
+        private final String text;
+        private final List<String> literals;
+        private final List<Boolean> clauses;
+        private final long words;
+        private final String longest;
+
+        Template(String text) {
+            this.text = text;
+            literals = List.of(text.split(Pattern.quote(PLACE), -1));
+            clauses = IntStream.range(0, places())
+                    .mapToObj(place -> BEFORE_CLAUSE.matcher(literal(place)).matches()
+                            && AFTER_CLAUSE.matcher(literal(place + 1)).matches())
+                    .toList();
+            longest = Collections.max(literals, Comparator.comparingInt(String::length));
+            words = WORD.matcher(text).results().count();
+        }
+
+        String text() {
+            return text;
+        }
+
+        int places() {
+            return literals.size() - 1;
+        }
+
+        /** The text before this place; with {@link #places}, the text after the last one. */
+        String literal(int place) {
+            return literals.get(place);
+        }
+
+        long words() {
+            return words;
+        }
+
+        /** The number of characters that are its own. */
+        int length() {
+            return text.length() - places() * PLACE.length();
+        }
+
+        boolean takesClause(int place) {
+            return clauses.get(place);
+        }
+
+        /** True for an optional ending, as in {@code remove of {} requested{}}. */
+        boolean takesNothing(int place) {
+            return place > 0 && !literal(place).endsWith(" ");
+        }
+
+        /** False if it cannot be any part of this text. */
+        boolean mayBeIn(String whole) {
+            return whole.contains(longest) && literals.stream().allMatch(whole::contains);
+        }
+
+        /** Whether the message begins with this sentence. A reason or advice may follow. */
+        boolean begins(String message) {
+            return message.startsWith(literal(0))
+                    && begins(message, 0, literal(0).length());
+        }
+
+        private boolean begins(String message, int place, int from) {
+            if (place == places()) {
+                return from == message.length() || isBoundary(message, from);
+            }
+            var isClause = place > 0 && takesClause(place);
+            var next = literal(place + 1);
+            for (var end = message.indexOf(next, from); end >= from; end = after(message, next, end)) {
+                var value = message.substring(from, end);
+                if (!isClause && !isNames(value)) {
+                    return false;
+                }
+                if ((end > from || takesNothing(place)) && begins(message, place + 1, end + next.length())) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** The next position of a literal after this one, or -1. */
+        static int after(String text, String literal, int position) {
+            return position < text.length() ? text.indexOf(literal, position + 1) : -1;
+        }
+
+        private static boolean isBoundary(String text, int at) {
+            return text.startsWith(" (", at)
+                    || (":;.,".indexOf(text.charAt(at)) >= 0
+                            && (at + 1 == text.length() || text.charAt(at + 1) == ' '));
+        }
+
+        /** True for one word, and for a list of names or settings. */
+        static boolean isNames(String value) {
+            if (value.indexOf(' ') < 0) {
+                return true;
+            }
+            var rest = withoutParentheses(value);
+            return isPhrase(value) && List.of(rest.split(" ", -1)).stream().noneMatch(PROSE::contains);
+        }
+
+        /** True if it has no end of a clause, except in parentheses. */
+        static boolean isPhrase(String value) {
+            var rest = withoutParentheses(value);
+            return !rest.contains(": ") && !rest.contains("; ") && !rest.contains(". ");
+        }
+
+        private static String withoutParentheses(String value) {
+            var open = value.indexOf(" (");
+            return open < 0 ? value : value.substring(0, open) + value.substring(endOfParentheses(value, open));
+        }
+
+        private static int endOfParentheses(String value, int open) {
+            var close = value.lastIndexOf(')');
+            return close > open ? close + 1 : open;
+        }
     }
 }

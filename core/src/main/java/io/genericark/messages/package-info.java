@@ -1,6 +1,6 @@
 /**
- * The numbers and the languages of messages. Both are found where a message is shown, by its code or else by its English text: the log,
- * the history and the outbox store nothing for them, and what an earlier version has stored gets them too.
+ * The numbers and the languages of messages. Both are looked up by a message's template where it is shown: the log, the history and the
+ * outbox store nothing for them. {@link io.genericark.messages.MessageParser} finds the templates in a text that has none.
  *
  * <p>Start with {@link io.genericark.messages.MessageCatalogue} and {@link io.genericark.messages.Language}. The core does not use this
  * package.

@@ -56,7 +56,8 @@ class MessageJsonTest {
 
     @Test
     void untilTheUpgradeIsFinishedAProblemIsTheSentenceThatOlderNodesMatch() {
-        var reworded = new Message("{} has a wrong target", List.of(Message.of("a")), MessageCode.WRONG_FENCING_TARGET);
+        var reworded =
+                new Message("{} has a wrong target", List.of(Message.literal("a")), MessageCode.WRONG_FENCING_TARGET);
         var report = new Command.ReportFencing(A, 1, List.of(Diagnostic.error(reworded, "", "")));
         var today = new Command.ReportFencing(
                 A, 1, List.of(Diagnostic.error(Message.of(MessageCode.WRONG_FENCING_TARGET, A), "", "")));
@@ -81,6 +82,30 @@ class MessageJsonTest {
         var report = report(Message.of("the last quickCheck was inconclusive: says the kit"));
 
         assertThat(read(json(report, 7))).isEqualTo(report);
+    }
+
+    @Test
+    void aLiteralStaysOneInAFormThatOlderVersionsRead() {
+        var message = Message.of("{} {} {} {}", "online", "a is lost", Message.of("online"), Message.of("in progress"));
+        var json = Codec.mapper().writeValueAsString(message);
+
+        assertThat(json).isEqualTo("""
+                {"template":"{} {} {} {}","values":["online",{"template":"a is lost","values":[]},\
+                {"template":"online","values":[]},"in progress"]}""");
+        assertThat(Codec.mapper().readValue(json, Message.class).values())
+                .extracting(Message::isLiteral)
+                .containsExactly(true, true, false, false);
+    }
+
+    @Test
+    void aSnapshotOfAnOlderLevelHasNoMarksAndStillKnowsTheReasonOfAUser() {
+        var json = Codec.mapper()
+                .writer()
+                .withAttribute(MessageJson.CODES, false)
+                .writeValueAsString(Message.of(MessageCode.SWITCHOVER_REQUESTED, A, "b is lost"));
+
+        assertThat(json).contains("[\"a\",\"b is lost\"]");
+        assertThat(Codec.mapper().readValue(json, Message.class).values()).allMatch(Message::isLiteral);
     }
 
     /** Otherwise the node would never find its own report in the state. */

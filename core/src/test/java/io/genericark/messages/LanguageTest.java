@@ -26,7 +26,7 @@ class LanguageTest {
 
         assertThat(JAPANESE.text(event)).isEqualTo(expected);
         assertThat(JAPANESE.text(event.text())).isEqualTo(expected);
-        assertThat(JAPANESE.text("{} (by {})", event.text(), "alice")).isEqualTo(expected + "（実行者: alice）");
+        assertThat(JAPANESE.text("{} (by {})", event, "alice")).isEqualTo(expected + "（実行者: alice）");
         assertThat(JAPANESE.ownText("switchover of web to b because of " + reason))
                 .isEqualTo("web のスイッチオーバー（b へ）。理由: " + reason);
     }
@@ -52,9 +52,20 @@ class LanguageTest {
         assertThat(MessageCatalogue.numberOf(reworded)).isEqualTo(MessageCatalogue.numberOf(today.text()));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a is lost", "online", "in progress", "fencing is off", "a is lost. Next: ark why a"})
+    void aPlainValueIsNeitherTranslatedNorNumbered(String value) {
+        assertThat(JAPANESE.text("{} is lost: {}", "b", value)).isEqualTo("b を喪失しました: " + value);
+        assertThat(JAPANESE.text("{}", value)).isEqualTo(value);
+        assertThat(MessageCatalogue.numberOf(Message.of("{}: {}", value, "x"))).isEmpty();
+        assertThat(MessageCatalogue.numberOf(Message.of("{} moves to {}, epoch {}: {}", "web", "b", 2, value)))
+                .isEqualTo("ARK2201");
+    }
+
     @Test
-    void aValueInQuotesStaysAsItIs() {
-        assertThat(JAPANESE.text("'{}' is one argument too many", "a is lost")).isEqualTo("引数 'a is lost' は余分です");
+    void anEventOfAnEarlierVersionHasItsNumberAlthoughItsStateIsAValue() {
+        assertThat(MessageCatalogue.numberOf(Message.of("{} is {} on {}: {}", "web", "OSF", "a", "b is lost")))
+                .isEqualTo("ARK2104");
     }
 
     @ParameterizedTest
@@ -81,11 +92,10 @@ class LanguageTest {
         var kit = Message.of("has a new kit {}, {}", "app", "1.0");
 
         assertThat(JAPANESE.text("switchover of {}{}", "web", move)).isEqualTo("web のスイッチオーバー（a から b へ）");
-        assertThat(JAPANESE.text("{} is now {}", "a", "online")).isEqualTo("a をオンラインにしました");
-        assertThat(JAPANESE.text("drill {} of {} {}", 7, "web", "has begun")).isEqualTo("web の訓練 7 を開始しました");
+        assertThat(JAPANESE.text("{} is now {}", "a", Message.of("online"))).isEqualTo("a をオンラインにしました");
+        assertThat(JAPANESE.text("drill {} of {} {}", 7, "web", Message.of("has begun")))
+                .isEqualTo("web の訓練 7 を開始しました");
         assertThat(JAPANESE.text("{} {}", "b", kit)).isEqualTo("b にキット app（1.0）が追加されました");
-        assertThat(JAPANESE.text("{} {}", "b", Message.joined(List.of(kit, kit))))
-                .startsWith("b にキット app");
     }
 
     @ParameterizedTest

@@ -3,9 +3,11 @@ package io.genericark.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.genericark.core.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +43,9 @@ class MessageNumbersTest {
             var parts = line.split(" ", 2);
             assertThat(MessageCatalogue.numberOf(parts[1].replace("{}", "web")))
                     .as("log monitors match on the number of '%s'", parts[1])
+                    .isEqualTo(parts[0]);
+            var names = Collections.nCopies(parts[1].split("\\{}", -1).length - 1, "web");
+            assertThat(MessageCatalogue.numberOf(Message.of(parts[1], names.toArray())))
                     .isEqualTo(parts[0]);
         });
         assertThat(given)

@@ -1,6 +1,7 @@
 package io.genericark.scenario;
 
 import io.genericark.codec.FormatLevels;
+import io.genericark.core.ClusterEvent;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
@@ -32,6 +33,10 @@ final class Director {
             }
         }
         return stage.trace.take();
+    }
+
+    List<ClusterEvent> events() {
+        return stage.log.events();
     }
 
     private void play(String verb, Words w) {

@@ -1,5 +1,6 @@
 package io.genericark.scenario;
 
+import io.genericark.core.ClusterEvent;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Rejection;
@@ -15,6 +16,7 @@ import java.util.List;
 
 /** A log that commits every command at once, and applies it to the cluster state. {@link Stage} decides whether a command reaches it. */
 final class ReplicatedLog {
+    private final List<ClusterEvent> events = new ArrayList<>();
     private final Schedule schedule;
     private final Trace trace;
     private final List<Operation> ended = new ArrayList<>();
@@ -30,6 +32,10 @@ final class ReplicatedLog {
         return state;
     }
 
+    List<ClusterEvent> events() {
+        return events;
+    }
+
     /** Applies a command and shows what was decided, or why the command was refused or ignored. */
     void commit(Command command, String by) {
         var submission = new Submission(command, by, schedule.now() / Schedule.MILLI);
@@ -38,6 +44,7 @@ final class ReplicatedLog {
         open = history.open();
         ended.addAll(history.ended());
         state = applied.state();
+        events.addAll(applied.events());
         applied.events().forEach(e -> trace.event("log", e.severity(), e.text()));
         var refusal = applied.refusal();
         if (refusal != null) {

@@ -2,13 +2,19 @@ package io.genericark.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.core.Message;
+import io.genericark.messages.Language;
+import io.genericark.messages.MessageCatalogue;
+import io.genericark.testing.EnglishProse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -26,6 +32,8 @@ class ScenarioTest {
             "resources",
             "scenarios");
     private static final String TWO_OWNERS = "  !!  ";
+    private static final Pattern QUOTED = Pattern.compile("(?m)^(?! )[^\"\n]*\"([^\"\n]+)\"");
+    private static final List<String> SIMULATED = List.of("no answer in time", "its process is gone");
     private static final String MAY_HAVE_TWO = "# known limit: ";
 
     @TestFactory
@@ -38,7 +46,7 @@ class ScenarioTest {
     static final class Replay implements UnaryOperator<String> {
         @Override
         public String apply(String scenario) {
-            return replay(ScenarioFile.parse(scenario)).render();
+            return replay(ScenarioFile.parse(scenario), new Director()).render();
         }
     }
 
@@ -54,7 +62,8 @@ class ScenarioTest {
 
     private static void keepsItsPromise(Path file) throws IOException {
         var expected = read(file);
-        var actual = new Replay().apply(expected);
+        var director = new Director();
+        var actual = replay(ScenarioFile.parse(expected), director).render();
         if (Boolean.getBoolean("ark.regenerate")) {
             Files.writeString(file, actual);
         } else {
@@ -65,10 +74,25 @@ class ScenarioTest {
         if (!expected.contains(MAY_HAVE_TWO)) {
             assertThat(actual).as("a resource runs on one node at most").doesNotContain(TWO_OWNERS);
         }
+        director.events().forEach(event -> isNumberedAndTranslated(event.message(), expected));
     }
 
-    private static ScenarioFile replay(ScenarioFile scenario) {
-        var director = new Director();
+    /** English may remain only where the script, or a simulated kit, has said it. */
+    private static void isNumberedAndTranslated(Message event, String script) {
+        var quoted = QUOTED.matcher(script).results().map(words -> String.valueOf(words.group(1)));
+        var japanese = Stream.concat(quoted, SIMULATED.stream())
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .reduce(Language.JAPANESE.text(event), (rest, words) -> rest.replace(words, "…"));
+
+        assertThat(MessageCatalogue.numberOf(event))
+                .as("the number of: %s", event)
+                .isNotEmpty();
+        assertThat(japanese)
+                .as("pass ark's own words as a Message, and translate them in ja.json")
+                .matches(text -> !EnglishProse.isIn(text));
+    }
+
+    private static ScenarioFile replay(ScenarioFile scenario, Director director) {
         var played = new ArrayList<ScenarioFile.Block>();
         for (var block : scenario.blocks()) {
             played.add(new ScenarioFile.Block(block.script(), director.play(block.script())));

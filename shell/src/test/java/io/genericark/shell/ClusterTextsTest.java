@@ -34,7 +34,7 @@ class ClusterTextsTest {
             "DrillProgress {}",
             "GuardNotices {}",
             "GuardedExecutor {}",
-            "KitCommands {} {}",
+            "KitCommands {}",
             "KitDiagnostics {}",
             "KitProblems {}: {}; {} cannot run there",
             "KitProblems {}: {}; {} moves there only as a last resort",

@@ -136,8 +136,8 @@ public final class ClusterProblems {
                 found.severity(),
                 node.value(),
                 Message.of("on {}, {}", node, found.title()),
-                Message.of(found.why()),
-                found.next().isEmpty() ? usual : Message.of(found.next()));
+                Message.unstructured(found.why()),
+                found.next().isEmpty() ? usual : Message.unstructured(found.next()));
     }
 
     private void data(Tag tag) {
@@ -152,7 +152,10 @@ public final class ClusterProblems {
                 var copy = data.copies().get(node);
                 var next = copy == null || copy.next().isEmpty() ? "ark data status" : copy.next();
                 found.add(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, Message.of(next))
-                        .because(copy == null ? Message.of("no check has reported it") : Message.of(copy.why())));
+                        .because(
+                                copy == null
+                                        ? Message.of("no check has reported it")
+                                        : Message.unstructured(copy.why())));
             }
         }
     }
@@ -166,9 +169,10 @@ public final class ClusterProblems {
                         : "{} needs attention on {}: {}",
                 tag,
                 node,
-                found.what());
-        var next = found.next().isEmpty() ? again : Message.of("{}; then {}", found.next(), again);
+                found.title());
+        var next =
+                found.next().isEmpty() ? again : Message.of("{}; then {}", Message.unstructured(found.next()), again);
         return Problem.warning(Kind.FINDING, "preflight " + tag + " " + node + " " + found.what(), tag, what, next)
-                .because(Message.of(found.why()));
+                .because(Message.unstructured(found.why()));
     }
 }

@@ -37,7 +37,10 @@ public final class FencingProblems {
                         Kind.STATE,
                         "fence " + id,
                         id,
-                        Message.of("{} is lost and not yet confirmed off: {}", id, progress(view, id, fence)),
+                        Message.of(
+                                "{} is lost and not yet confirmed off: {}",
+                                id,
+                                Message.unstructured(progress(view, id, fence))),
                         next(view.state(), id)));
             }
         });
@@ -82,7 +85,9 @@ public final class FencingProblems {
                         "{} waits until {} is confirmed off{}",
                         hierarchy.name(),
                         node.id(),
-                        fence == null ? "" : Message.of(": {}", progress(view, node.id(), fence))),
+                        fence == null
+                                ? ""
+                                : Message.of(": {}", Message.unstructured(progress(view, node.id(), fence)))),
                 next(view.state(), node.id())));
     }
 

@@ -102,7 +102,7 @@ public final class HealthProblems {
             var time = view.hasClock()
                     ? Message.of(
                             "{} ({})", switchover.time(), DurationText.in(switchover.atMillis() - view.nowMillis()))
-                    : Message.of(switchover.time());
+                    : Message.literal(switchover.time());
             return note(
                     key,
                     tag,

@@ -31,7 +31,7 @@ public final class KitProblems {
                                 Kind.FINDING,
                                 "kit " + node.id() + " " + fit.kit() + " " + fit.fit(),
                                 node.id(),
-                                Message.of("{}: {}{}", node.id(), fit.text(), consequence(fit, tags)),
+                                Message.of("{}: {}{}", node.id(), fit.problem(), consequence(fit, tags)),
                                 remedy.apply(fit))));
                 var isReported = state.kits().reported(node.id(), node.incarnation()) != null;
                 state.kits().pushed().values().stream()

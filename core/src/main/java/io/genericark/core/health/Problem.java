@@ -36,8 +36,8 @@ public record Problem(
                 found.severity(),
                 subject.toString(),
                 found.title(),
-                Message.of(found.why()),
-                Message.of(found.next()));
+                Message.unstructured(found.why()),
+                Message.unstructured(found.next()));
     }
 
     static Problem error(Kind kind, String key, Object subject, Message what, Message next) {

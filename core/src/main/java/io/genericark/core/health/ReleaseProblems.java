@@ -76,11 +76,15 @@ public final class ReleaseProblems {
                         node,
                         tag,
                         node,
-                        leftover.why());
+                        Message.unstructured(leftover.why()));
             case CONFIRMED -> mayStillRun(node, tag, leftover.why());
             case OFF -> Message.of("{} waits until {} is confirmed off", tag, node);
             case NOTICED ->
-                Message.of("{} starts nothing until it has stopped what is left of {}: {}", node, tag, leftover.why());
+                Message.of(
+                        "{} starts nothing until it has stopped what is left of {}: {}",
+                        node,
+                        tag,
+                        Message.unstructured(leftover.why()));
         };
     }
 
@@ -91,6 +95,7 @@ public final class ReleaseProblems {
     }
 
     private static Message mayStillRun(NodeId owner, Tag tag, String reason) {
-        return Message.of("{} may still run on {} and is not started elsewhere: {}", tag, owner, reason);
+        return Message.of(
+                "{} may still run on {} and is not started elsewhere: {}", tag, owner, Message.unstructured(reason));
     }
 }

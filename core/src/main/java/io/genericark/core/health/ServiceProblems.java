@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Hierarchies that are not in service as requested, and resources that are not healthy. */
@@ -80,7 +79,7 @@ public final class ServiceProblems {
                     name,
                     Message.of("{} is being removed on {}: {}", name, placement.owner(), placement.cause()));
         } else if (!awaited.isEmpty()) {
-            underWay("waiting", name, Message.of("{} is not restored yet: {}", name, awaited));
+            underWay("waiting", name, Message.of("{} is not restored yet: {}", name, Message.unstructured(awaited)));
         } else if (placement.phase() == Phase.PLACED
                 && !view.inService(hierarchy, placement)
                 && !isAnyUnknown(hierarchy)) {
@@ -124,7 +123,7 @@ public final class ServiceProblems {
             return question(
                     hierarchy,
                     placement,
-                    onRequest.map(to -> Message.of(to.value())).orElse(Message.of("another node")));
+                    onRequest.map(to -> Message.literal(to.value())).orElse(Message.of("another node")));
         }
         if (placement.failedOn().isEmpty()) {
             return Message.of(
@@ -163,10 +162,11 @@ public final class ServiceProblems {
                         view.millisToRetry(hierarchy) < 0 ? "ark why {}" : "ark resource clear {}", hierarchy.name()));
     }
 
-    private static String reasons(Placement placement) {
+    private static Message reasons(Placement placement) {
         return placement.failedOn().entrySet().stream()
-                .map(e -> e.getKey() + " (" + e.getValue() + ")")
-                .collect(Collectors.joining(", "));
+                .map(e -> Message.of("{} ({})", e.getKey(), e.getValue()))
+                .reduce((first, next) -> Message.of("{}, {}", first, next))
+                .orElse(Problem.NONE);
     }
 
     private Message obstacles(Hierarchy hierarchy) {
@@ -183,7 +183,7 @@ public final class ServiceProblems {
             return;
         }
         var status = state.statusOf(tag, owner);
-        var note = Message.of(notes.getOrDefault(tag, status.note()));
+        var note = Message.unstructured(notes.getOrDefault(tag, status.note()));
         var check = Message.of("ark resource check {} --node {}", tag, owner);
         switch (status.state()) {
             case ISU ->

@@ -2,7 +2,6 @@ package io.genericark.core.history;
 
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
-import io.genericark.core.MessageCode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +30,7 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
     /** With these events, except those that it has already. */
     Steps plus(List<ClusterEvent> events) {
         var all = new ArrayList<>(kept);
-        events.stream().map(Steps::asText).filter(e -> !kept.contains(e)).forEach(all::add);
+        events.stream().map(Steps::shortened).filter(e -> !has(e)).forEach(all::add);
         var tooMany = Math.max(0, all.size() - FIRST - LAST);
         if (tooMany > 0) {
             all.subList(FIRST, FIRST + tooMany).clear();
@@ -39,35 +38,37 @@ public record Steps(List<ClusterEvent> kept, int leftOut) {
         return new Steps(all, leftOut + tooMany);
     }
 
-    private static ClusterEvent asText(ClusterEvent event) {
+    /** Earlier versions kept only the text of a step. */
+    private boolean has(ClusterEvent event) {
+        return kept.stream()
+                .anyMatch(each -> each.index() == event.index()
+                        && each.subject().equals(event.subject())
+                        && each.text().equals(event.text()));
+    }
+
+    private static ClusterEvent shortened(ClusterEvent event) {
         return new ClusterEvent(
                 event.index(),
                 event.atMillis(),
                 event.severity(),
                 event.subject(),
-                asText(event.message()),
+                shortened(event.message()),
                 event.by());
     }
 
-    /** The words of today, since another version may have other templates. Codes are kept with their values. */
-    private static Message asText(Message message) {
-        if (message.is(MessageCode.SWITCHOVER_REQUESTED)) {
-            return message; // as text, the cluster's own reason would pass for a user's
+    /** Codes are kept with their values. */
+    private static Message shortened(Message message) {
+        var text = message.text();
+        if (text.length() <= LONGEST_TEXT) {
+            return message;
         }
         if (message.hasCodes()) {
             return new Message(
                     message.template(),
-                    message.values().stream().map(Steps::asText).toList(),
+                    message.values().stream().map(Steps::shortened).toList(),
                     message.code());
         }
-        return Message.of(shortened(message.text()));
-    }
-
-    private static String shortened(String text) {
-        if (text.length() <= LONGEST_TEXT) {
-            return text;
-        }
         var end = Character.isHighSurrogate(text.charAt(LONGEST_TEXT - 1)) ? LONGEST_TEXT - 1 : LONGEST_TEXT;
-        return text.substring(0, end) + "...";
+        return new Message(text.substring(0, end) + "...", List.of(), null, message.isLiteral());
     }
 }

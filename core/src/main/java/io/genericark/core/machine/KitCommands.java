@@ -3,6 +3,7 @@ package io.genericark.core.machine;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.PersistentMap;
+import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.kit.IncarnationKitReport;
@@ -53,10 +54,8 @@ final class KitCommands {
                 missed |= !after.containsKey(name) && isUsed(tx, name, node);
             }
         }
-        if (missed) {
-            tx.warning(node, "{} {}", node, listed(changes));
-        } else if (!changes.isEmpty()) {
-            tx.info(node, "{} {}", node, listed(changes));
+        if (!changes.isEmpty()) {
+            tx.say(missed ? Severity.WARNING : Severity.INFO, node, listed(node, changes));
         }
     }
 
@@ -69,8 +68,9 @@ final class KitCommands {
                 : Message.of("has another version of kit {}: {}, before {}", name, after.text(), before.text());
     }
 
-    private static Message listed(List<Message> changes) {
+    private static Message listed(NodeId node, List<Message> changes) {
         var listed = new ArrayList<>(changes.subList(0, Math.min(NAMED, changes.size())));
+        listed.set(0, Message.of("{} {}", node, changes.getFirst()));
         if (changes.size() > NAMED) {
             listed.add(Message.of("and {} more changes", changes.size() - NAMED));
         }

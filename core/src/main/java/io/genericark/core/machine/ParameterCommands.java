@@ -46,7 +46,9 @@ final class ParameterCommands {
                         .filter(names::contains)
                         .map(name -> node.getKey() + "/" + name))
                 .collect(Collectors.joining(" "));
-        return own.isEmpty() ? Message.of("") : Message.of(". These nodes keep values of their own: {}", own);
+        return own.isEmpty()
+                ? Message.of("")
+                : Message.of(". These nodes keep values of their own: {}", Message.unstructured(own));
     }
 
     static void set(ClusterTransaction tx, Command.SetNodeParameters c) {

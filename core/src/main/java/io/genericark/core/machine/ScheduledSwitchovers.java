@@ -80,7 +80,8 @@ final class ScheduledSwitchovers {
         }
         try {
             requireSafe(tx, c, due);
-            var reason = due.reason().isBlank() ? Message.of("scheduled for {}", due.time()) : Message.of(due.reason());
+            var reason =
+                    due.reason().isBlank() ? Message.of("scheduled for {}", due.time()) : Message.literal(due.reason());
             ServiceCommands.switchover(tx, new Command.Switchover(c.tag(), due.to(), "", due.overlook()), reason);
         } catch (RejectedException refused) { // a switchover is refused before it changes anything
             var why = refused.refusal.message();

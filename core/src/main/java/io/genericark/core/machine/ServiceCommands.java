@@ -75,7 +75,7 @@ final class ServiceCommands {
     }
 
     static void switchover(ClusterTransaction tx, Command.Switchover c) {
-        switchover(tx, c, Message.of(c.reason()));
+        switchover(tx, c, Message.literal(c.reason()));
     }
 
     /** @param reason in place of the command's, which is always the text of a user */

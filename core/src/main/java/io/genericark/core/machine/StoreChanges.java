@@ -51,7 +51,7 @@ final class StoreChanges {
                     "a store is the third vote of exactly two nodes that can hold resources; the nodes are {}{}. Nothing"
                             + " was changed. Next: ark node list",
                     tx.nodes.keySet(),
-                    change == null ? "" : ", and a change of them is not finished");
+                    Message.of(change == null ? "" : ", and a change of them is not finished"));
         }
         tx.nodes.values().stream()
                 .filter(n -> n.presence() != MembershipState.JOINED
@@ -82,7 +82,11 @@ final class StoreChanges {
             tx.say(
                     Severity.WARNING,
                     tx.cluster,
-                    Message.of(MessageCode.STORE_NOT_CHANGED, answer.node(), pending.address(), answer.objection()));
+                    Message.of(
+                            MessageCode.STORE_NOT_CHANGED,
+                            answer.node(),
+                            pending.address(),
+                            Message.unstructured(answer.objection())));
         }
     }
 

@@ -198,19 +198,24 @@ public record LocalResource(
 
     /** In service as before; the last check was inconclusive. */
     public LocalResource couldNotTell(long now, long nextCheck, String why) {
-        return in(now, nextCheck, Message.of(MessageCode.CHECK_INCONCLUSIVE, why), null, streak);
+        return in(now, nextCheck, Message.of(MessageCode.CHECK_INCONCLUSIVE, Message.unstructured(why)), null, streak);
     }
 
     /** In service as before; the service did not answer the last check. */
     public LocalResource unanswered(long now, long nextCheck, int enough, String why) {
         var checks = streak.withoutAnswer(sinceChecked(now));
-        var note = Message.of(MessageCode.CHECK_UNANSWERED, checks.unanswered(), enough, why);
+        var note = Message.of(MessageCode.CHECK_UNANSWERED, checks.unanswered(), enough, Message.unstructured(why));
         return in(now, nextCheck, note, null, checks);
     }
 
     public LocalResource checkFailed(long now, long nextCheck, int enough, String why) {
         var checks = streak.withFailure(sinceChecked(now));
-        return in(now, nextCheck, Message.of(MessageCode.CHECK_FAILED, checks.failures(), enough, why), null, checks);
+        return in(
+                now,
+                nextCheck,
+                Message.of(MessageCode.CHECK_FAILED, checks.failures(), enough, Message.unstructured(why)),
+                null,
+                checks);
     }
 
     public long sinceChecked(long now) {

@@ -92,8 +92,8 @@ public sealed interface LocalState {
 
         Message message() {
             return stage == Stage.STAYS
-                    ? Message.of(MessageCode.SILENT_SERVICE_STAYS, why)
-                    : Message.of(MessageCode.SERVICE_SILENT, times, why);
+                    ? Message.of(MessageCode.SILENT_SERVICE_STAYS, Message.unstructured(why))
+                    : Message.of(MessageCode.SERVICE_SILENT, times, Message.unstructured(why));
         }
     }
 

@@ -252,8 +252,12 @@ public final class NodeStep {
 
     /** Releases all resources. The node has no right to act until {@link NodeEvent.ReleaseFinished}. */
     public void releaseAll(Severity severity, String why) {
+        releaseAll(severity, Message.unstructured(why));
+    }
+
+    public void releaseAll(Severity severity, Message why) {
         activity = Activity.LETTING_GO;
-        activityReason = why;
+        activityReason = why.text();
         releaseNumber++;
         lease = lease.frozenUntil(Lease.NONE);
         left = Collections.emptySortedMap();

@@ -1,5 +1,6 @@
 package io.genericark.core.node;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.PersistentMap;
 import io.genericark.core.Safeguard;
@@ -94,7 +95,7 @@ public record NodeView(
     public static StepResult started(
             NodeId self, long incarnation, Timing timing, QuorumLoss quorumLoss, Set<Safeguard> safeguards, long now) {
         var turn = new NodeStep(first(self, incarnation, timing, quorumLoss, safeguards, now), now);
-        turn.releaseAll(Severity.INFO, "" + self + " is starting, and nothing of an earlier run may be left");
+        turn.releaseAll(Severity.INFO, Message.of("{} is starting, and nothing of an earlier run may be left", self));
         return turn.end(now);
     }
 

@@ -55,7 +55,7 @@ public record PromotionRule(
             return refused("it has not reported the position of its copy of {} yet", tag);
         }
         if (answer.kind() == PositionAnswer.Kind.FAILED) {
-            return refused("the position of its copy of {} is unknown: {}", tag, answer.reason());
+            return refused("the position of its copy of {} is unknown: {}", tag, Message.unstructured(answer.reason()));
         }
         var position = answer.position();
         if (node.equals(election.accepted()) && answer.kind() == PositionAnswer.Kind.KNOWN) {

@@ -1,5 +1,6 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -157,7 +158,8 @@ public final class Fences {
         if (settings == null
                 ? before == null
                 : before != null && before.settings().equals(settings)) {
-            throw RejectedException.stale("fencing is already {}", settings == null ? "off" : "set to this");
+            throw RejectedException.stale(
+                    "fencing is already {}", Message.of(settings == null ? "off" : "set to this"));
         }
         if (settings == null || settings.mode() != FencingMode.BEFORE) {
             tx.nodes.values().forEach(Fences::requireNoneWaits);
@@ -288,7 +290,7 @@ public final class Fences {
                     "{} could not confirm that {} is off, and it is tried again: {}. Next: ark status",
                     c.by(),
                     c.node(),
-                    c.reason());
+                    Message.unstructured(c.reason()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.genericark.core.rules;
 
 import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -171,9 +172,10 @@ public final class Handovers {
                 .flatMap(tag -> state.preflights().of(tag, node.id()).stream())
                 .filter(problem -> problem.severity() == Severity.ERROR);
         var rehearsals = node.problems().stream()
+                .filter(problem -> problem.title().is(MessageCode.REHEARSAL_WORSE))
                 .filter(problem -> hierarchy.members().stream()
-                        .map(ClusterNode::worseRehearsal)
-                        .anyMatch(problem.what()::startsWith));
+                        .anyMatch(tag -> Message.literal(tag.value())
+                                .equals(problem.title().values().getFirst())));
         return Stream.concat(preflights, rehearsals)
                 .findFirst()
                 .map(problem -> Message.of(problem.what()))

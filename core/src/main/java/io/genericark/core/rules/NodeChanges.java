@@ -1,5 +1,6 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
 import io.genericark.core.command.Command;
@@ -53,7 +54,7 @@ public final class NodeChanges {
                 add.node(),
                 old == null ? "{} is being added, at {}" : "{} is being added, at {}, and replaces {}",
                 add.node(),
-                add.address(),
+                add.address().message(),
                 add.replaces());
     }
 
@@ -98,10 +99,11 @@ public final class NodeChanges {
             Membership.known(tx, set.node());
         }
         if (set.address().equals(tx.reconfiguration.addresses().get(set.node()))) {
-            throw RejectedException.stale("{} is reached at {} already", set.node(), set.address());
+            throw RejectedException.stale(
+                    "{} is reached at {} already", set.node(), set.address().message());
         }
         tx.reconfiguration = tx.reconfiguration.withAddresses(addresses(tx, set.known(), set.node(), set.address()));
-        tx.info(set.node(), "{} is now reached at {}", set.node(), set.address());
+        tx.info(set.node(), "{} is now reached at {}", set.node(), set.address().message());
     }
 
     /** From now on a new node finds all others here. What the state knows already is newer than any configuration. */
@@ -138,7 +140,7 @@ public final class NodeChanges {
                     added,
                     voters,
                     voters / 2 + 1,
-                    are(down),
+                    Message.unstructured(are(down)),
                     first(down),
                     added);
         }
@@ -171,7 +173,7 @@ public final class NodeChanges {
                     id,
                     left,
                     left / 2 + 1,
-                    are(down),
+                    Message.unstructured(are(down)),
                     first(down));
         }
     }

@@ -58,8 +58,8 @@ public final class OwnerCommands {
             case OSU -> c.note().isEmpty() ? Severity.INFO : Severity.WARNING;
         };
         var message = c.note().isEmpty()
-                ? Message.of("{} is {} on {}", c.tag(), c.state(), c.node())
-                : Message.of("{} is {} on {}: {}", c.tag(), c.state(), c.node(), c.note());
+                ? Message.of("{} is {} on {}", c.tag(), Message.of(c.state().name()), c.node())
+                : Message.of("{} is {} on {}: {}", c.tag(), Message.of(c.state().name()), c.node(), c.note());
         tx.say(severity, c.tag(), message);
     }
 
@@ -95,7 +95,7 @@ public final class OwnerCommands {
                 "{} may still run on {}: {}. Next: {}",
                 c.tag(),
                 c.node(),
-                c.reason(),
+                Message.unstructured(c.reason()),
                 ReleaseProgress.next(c.node(), c.tag()));
     }
 
@@ -113,7 +113,8 @@ public final class OwnerCommands {
         if (tx.placement(hierarchy).phase() != Phase.PLACED) {
             throw RejectedException.stale("{} is being released already", c.tag());
         }
-        var why = Message.of(MessageCode.GIVEN_UP, c.action().word(), c.tag(), c.node(), c.reason());
+        var why = Message.of(
+                MessageCode.GIVEN_UP, c.action().word(), c.tag(), c.node(), Message.unstructured(c.reason()));
         tx.status(c.tag(), c.node(), ResourceState.OSF, c.reason());
         tx.placement(hierarchy, p -> p.failedOn(c.node(), why).releasing(null, why, tx.atMillis));
         tx.say(Severity.ERROR, c.tag(), why);

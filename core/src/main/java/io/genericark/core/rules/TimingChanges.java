@@ -1,5 +1,6 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
@@ -74,7 +75,7 @@ public final class TimingChanges {
                     "the timing was not changed: {} cannot work with {}: {}",
                     answer.node(),
                     answer.timing().words(),
-                    answer.objection());
+                    Message.unstructured(answer.objection()));
         }
     }
 

@@ -198,7 +198,7 @@ public final class UnprotectedServices {
                     voters,
                     tx.majority(),
                     unusable.get().why(),
-                    unusable.get().next());
+                    Message.unstructured(unusable.get().next()));
         } else if (voters > 1 && running < tx.majority()) {
             tx.warning(
                     node,

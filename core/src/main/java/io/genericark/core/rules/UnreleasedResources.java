@@ -115,10 +115,16 @@ public final class UnreleasedResources {
                     node,
                     tag,
                     owner,
-                    why,
+                    Message.unstructured(why),
                     next);
         } else {
-            tx.error(tag, "{} could not release {}, which may still run there: {}. Next: {}", node, tag, why, next);
+            tx.error(
+                    tag,
+                    "{} could not release {}, which may still run there: {}. Next: {}",
+                    node,
+                    tag,
+                    Message.unstructured(why),
+                    next);
         }
     }
 

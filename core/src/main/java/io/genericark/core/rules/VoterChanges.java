@@ -1,5 +1,6 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
@@ -79,7 +80,7 @@ public final class VoterChanges {
             throw RejectedException.because(
                     "the last change of {}, version {}, is not yet confirmed by a majority; try again in a few"
                             + " seconds",
-                    tx.reconfiguration.isUnconfirmed() ? "timing" : "voters",
+                    Message.of(tx.reconfiguration.isUnconfirmed() ? "timing" : "voters"),
                     tx.votersVersion);
         }
     }

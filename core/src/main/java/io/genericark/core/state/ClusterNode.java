@@ -112,11 +112,6 @@ public record ClusterNode(
         return changed(copy -> copy.health = next);
     }
 
-    /** How a node begins the problem that a rehearsal of this resource has found. */
-    public static String worseRehearsal(Tag tag) {
-        return "the rehearsal of " + tag + " got worse: ";
-    }
-
     public ClusterNode having(List<Diagnostic> found) {
         return changed(copy -> copy.problems = found);
     }

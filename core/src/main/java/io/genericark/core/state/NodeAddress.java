@@ -1,5 +1,6 @@
 package io.genericark.core.state;
 
+import io.genericark.core.Message;
 import java.util.List;
 
 /**
@@ -13,8 +14,12 @@ public record NodeAddress(String consensus, List<String> paths) {
         paths = List.copyOf(paths);
     }
 
+    public Message message() {
+        return Message.of("{} with heartbeats at {}", consensus, Message.words(paths));
+    }
+
     @Override
     public String toString() {
-        return consensus + " with heartbeats at " + String.join(" ", paths);
+        return message().text();
     }
 }

@@ -24,7 +24,7 @@ public final class StoreProblems {
                         problem.title().is(MessageCode.STORE_UNUSABLE, MessageCode.STORE_UNUSABLE_WITHOUT_LEASE))
                 .findFirst()
                 .map(problem -> new Unusable(
-                        Message.of("{} cannot use the store: {}", node.id(), problem.why()),
+                        Message.of("{} cannot use the store: {}", node.id(), Message.unstructured(problem.why())),
                         problem.next().isEmpty() ? "ark store" : problem.next()));
     }
 

@@ -132,8 +132,11 @@ public record Alert(
 
     /** One line for a person: how it stands, what it is, and why. The first word is the same in every language, for mail filters. */
     public String line(Language language) {
-        return oneLine(
-                label() + ": " + language.text(why.isEmpty() ? Message.of(what) : Message.of("{}: {}", what, why)));
+        return oneLine(label() + ": "
+                + language.text(
+                        why.isEmpty()
+                                ? Message.unstructured(what)
+                                : Message.of("{}: {}", Message.unstructured(what), Message.unstructured(why))));
     }
 
     /** The line with its number after it, as a summary lists it. */
@@ -155,7 +158,8 @@ public record Alert(
         alerts.forEach(alert -> text.append('\n').append(isJapanese ? alert.numberedLine(language) : alert.line()));
         if (!next.isEmpty()) {
             var stop = isJapanese ? "。" : ". ";
-            text.append(alerts.isEmpty() ? stop : "\n").append(language.text("Next: {}", oneLine(next)));
+            text.append(alerts.isEmpty() ? stop : "\n")
+                    .append(language.text("Next: {}", Message.unstructured(oneLine(next))));
         }
         return isJapanese ? numbered(text.toString()) : text.toString();
     }

@@ -82,7 +82,7 @@ public final class NodeCommandClient {
                 "ark: {}",
                 Message.of(
                         "the result is unknown: {}. Check before you repeat the command: ark status, ark events",
-                        why)));
+                        Message.unstructured(why))));
         return OptionalInt.of(Exit.UNREACHABLE.code());
     }
 

@@ -6,6 +6,7 @@ import io.genericark.codec.Codec;
 import io.genericark.config.ArkConfig;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.ConfigRefusedException;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.logging.LineFormats;
 import io.genericark.logging.RecentLines;
@@ -118,7 +119,7 @@ final class SupportBundleCommand extends Subcommand implements Callable<Integer>
                 .forEach((why, parts) -> tell(
                         "note: missing: {}: {}",
                         parts.stream().map(language::text).collect(Collectors.joining(", ")),
-                        why));
+                        Message.unstructured(why)));
         tell("Passwords, keys and tokens that ark recognizes were removed. Look through the file before you send it.");
         return Exit.OK.code();
     }

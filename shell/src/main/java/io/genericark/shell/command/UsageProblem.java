@@ -63,7 +63,9 @@ record UsageProblem(Message text, Message advice) {
                     .map(UsageProblem::label)
                     .toList();
             return new UsageProblem(
-                    Message.of(names.size() == 1 ? "{} is missing" : "{} are missing", String.join(" and ", names)),
+                    Message.of(
+                            names.size() == 1 ? "{} is missing" : "{} are missing",
+                            Message.unstructured(String.join(" and ", names))),
                     usage);
         }
         if (e instanceof OverwrittenOptionException twice) {
@@ -138,7 +140,8 @@ record UsageProblem(Message text, Message advice) {
                     oneOf(Objects.requireNonNull(argument.type().getEnumConstants())),
                     given);
         }
-        return Message.of("{}: {}", name(argument), message(Objects.requireNonNullElse(e.getCause(), e)));
+        return Message.of(
+                "{}: {}", name(argument), Message.unstructured(message(Objects.requireNonNullElse(e.getCause(), e))));
     }
 
     private static Message oneOf(Object[] constants) {

@@ -76,7 +76,7 @@ record StoreForecast(ClusterSnapshot snapshot, ClusterStore store) {
                         ? Optional.of(Message.of(
                                 "{} cannot use the store: {}",
                                 node,
-                                report.store().text()))
+                                Message.unstructured(report.store().text())))
                         : Optional.empty());
     }
 

@@ -56,7 +56,7 @@ public final class DataText {
         var received = (copy.lag() + " " + copy.unit()).strip();
         return copy.replayLag() == null || copy.replayLag().equals(copy.lag())
                 ? received
-                : page.say(Message.of("{}, replay {}", received, copy.replayLag()));
+                : page.say(Message.of("{}, replay {}", Message.unstructured(received), copy.replayLag()));
     }
 
     /** Whether its node runs and, under a replication policy, has reported a position. */
@@ -82,6 +82,6 @@ public final class DataText {
         }
         return copy.next().isEmpty()
                 ? Message.of("{} on {} becomes current when replication has caught up", copy.tag(), copy.node())
-                : Message.of("{} on {}. Next: {}", copy.tag(), copy.node(), copy.next());
+                : Message.of("{} on {}. Next: {}", copy.tag(), copy.node(), Message.unstructured(copy.next()));
     }
 }

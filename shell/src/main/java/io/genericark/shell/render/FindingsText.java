@@ -3,6 +3,7 @@ package io.genericark.shell.render;
 import static io.genericark.shell.render.Table.cell;
 
 import io.genericark.api.Preflight.Finding;
+import io.genericark.core.Message;
 import io.genericark.shell.render.Paint.Tone;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +26,9 @@ public final class FindingsText {
 
     private static String found(Finding finding, Page page) {
         var why = finding.why().isEmpty() ? "-" : finding.why();
-        return finding.next().isEmpty() ? why : page.say("{}. Next: {}", why, finding.next());
+        return finding.next().isEmpty()
+                ? why
+                : page.say("{}. Next: {}", Message.unstructured(why), Message.unstructured(finding.next()));
     }
 
     private static Tone tone(Finding finding) {

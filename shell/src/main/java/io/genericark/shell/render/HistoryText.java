@@ -83,7 +83,8 @@ public final class HistoryText {
                     ? Message.of("operations from {} may be missing here", from)
                     : Message.of("operations from {} until {} may be missing here", from, until);
         }
-        return note(Message.of("{}: {}. Next, on another node: ark history", missing, Printable.of(gap.why())));
+        return note(Message.of(
+                "{}: {}. Next, on another node: ark history", missing, Message.unstructured(Printable.of(gap.why()))));
     }
 
     private String note(Message text) {

@@ -109,10 +109,10 @@ public final class RehearsalText {
                 finding.template(),
                 finding.tag(),
                 String.join(" ", nodes),
-                finding.problem().text());
+                Message.unstructured(finding.problem().text()));
         var next = finding.problem().next();
         return page.paint().apply(finding.tone(), finding.tone() == Tone.QUIET ? "-" : "!") + " "
                 + page.painted(Tone.PLAIN, Printable.of(text), 2)
-                + (next.isEmpty() ? "" : "  " + Printable.of(page.say("Next: {}", next)) + "\n");
+                + (next.isEmpty() ? "" : "  " + Printable.of(page.say("Next: {}", Message.unstructured(next))) + "\n");
     }
 }

@@ -176,7 +176,11 @@ public final class StatusText {
         var running = resource.running().isEmpty() ? "" : page.say("{} runs", resource.running());
         return String.join(
                 "; ",
-                Stream.of(page.say(resource.doing()), running, maintenance, page.say(Message.of("{}", resource.note())))
+                Stream.of(
+                                page.say(resource.doing()),
+                                running,
+                                maintenance,
+                                page.say(Message.of("{}", Message.unstructured(resource.note()))))
                         .filter(s -> !s.isEmpty())
                         .toList());
     }

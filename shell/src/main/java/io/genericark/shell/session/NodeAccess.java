@@ -4,6 +4,7 @@ import io.genericark.admin.AdminClient;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.DurationText;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.history.OperationId;
@@ -315,21 +316,24 @@ public final class NodeAccess {
     private static AdminReply checked(AdminRequest request, AdminReply answer) {
         if (answer instanceof AdminReply.Failed(AdminReply.Failure failure, String text)) {
             throw switch (failure) {
-                case BAD_REQUEST -> Exit.FAILED.failure("the node rejected the request: {}. Nothing was done.", text);
+                case BAD_REQUEST ->
+                    Exit.FAILED.failure(
+                            "the node rejected the request: {}. Nothing was done.", Message.unstructured(text));
                 case NO_QUORUM ->
                     Exit.REFUSED.failure(
-                            "NO QUORUM, so nothing was done: {}. Next: ark quorum status, ark node list", text);
+                            "NO QUORUM, so nothing was done: {}. Next: ark quorum status, ark node list",
+                            Message.unstructured(text));
                 case UNKNOWN ->
                     Exit.FAILED.failure(
                             "the result is unknown: {}. Check before you repeat the command: ark status, ark events",
-                            text);
+                            Message.unstructured(text));
                 case NOT_FOUND -> Exit.NOT_FOUND.failure(text);
                 case REFUSED -> Exit.REFUSED.failure(text);
                 case NOT_PERMITTED -> Exit.NOT_PERMITTED.failure(text);
                 case UNAVAILABLE ->
                     request instanceof AdminRequest.ToNode
                             ? Exit.UNREACHABLE.failure(text) // it names the node
-                            : Exit.UNREACHABLE.failure("this node cannot do this now: {}", text);
+                            : Exit.UNREACHABLE.failure("this node cannot do this now: {}", Message.unstructured(text));
             };
         }
         return answer;

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.genericark.config.ConfigFile;
 import io.genericark.config.Hocon;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.shell.session.Exit;
 import io.genericark.store.objects.StoreAddress;
@@ -48,7 +49,7 @@ public record ExistingNode(NodeId name, ClusterSettings cluster, Path keyFile) {
             throw Exit.REFUSED.failure(
                     "{} exists and cannot be read: {}. Nothing was changed. Next: correct it, or replace it with --force",
                     file,
-                    e.getMessage());
+                    Message.of(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.genericark.shell.setup;
 
 import io.genericark.config.Hocon;
+import io.genericark.core.Message;
 import io.genericark.process.Platform;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -73,11 +74,12 @@ public record Place(Path directory, Kind kind) {
             throw Exit.NOT_PERMITTED.failure(
                     "you may not write to {}. Next: {}",
                     existing,
-                    kind == Kind.MACHINE
-                            ? (Platform.isWindows()
-                                    ? "run ark init as an administrator"
-                                    : "sudo ark init; or, for a node of your own: ark init --directory DIR")
-                            : "choose another directory");
+                    Message.of(
+                            kind == Kind.MACHINE
+                                    ? (Platform.isWindows()
+                                            ? "run ark init as an administrator"
+                                            : "sudo ark init; or, for a node of your own: ark init --directory DIR")
+                                    : "choose another directory"));
         }
     }
 

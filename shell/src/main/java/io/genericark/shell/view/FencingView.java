@@ -24,7 +24,7 @@ public final class FencingView {
         var template = fencing.settings().mode() == FencingMode.BEFORE
                 ? "fencing with {}, before a takeover: {}"
                 : "fencing with {}, after a takeover: {}";
-        return Message.of(template, fencing.settings().kit(), readiness(snapshot, fencing))
+        return Message.of(template, fencing.settings().kit(), Message.of(readiness(snapshot, fencing)))
                 .text();
     }
 
@@ -61,6 +61,7 @@ public final class FencingView {
                 .toList();
         return problems.isEmpty()
                 ? new Progress.Done(line(snapshot))
-                : new Progress.Failed(Message.of("fencing is set, but not ready: {}", String.join("\n", problems)));
+                : new Progress.Failed(Message.of(
+                        "fencing is set, but not ready: {}", Message.unstructured(String.join("\n", problems))));
     }
 }

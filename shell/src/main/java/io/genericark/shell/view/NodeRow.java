@@ -93,7 +93,8 @@ public record NodeRow(
     /** Its state with the cause, and for how long. */
     Message presenceText(ClusterSnapshot snapshot) {
         var known = snapshot.state().nodes().get(new NodeId(node));
-        var is = state.equals("lost") ? Message.of("{} is lost", node) : Message.of("{} is {}", node, state);
+        var is =
+                state.equals("lost") ? Message.of("{} is lost", node) : Message.of("{} is {}", node, Message.of(state));
         return known == null || known.cause().text().isEmpty()
                 ? is
                 : Message.of(

@@ -79,6 +79,6 @@ public record QuorumView(
                 voters,
                 needed,
                 unheard.isEmpty() ? "" : Message.of("; not heard: {}", String.join(" ", unheard)),
-                gripReason.isEmpty() ? "" : Message.of("; {}", gripReason));
+                gripReason.isEmpty() ? "" : Message.of("; {}", Message.unstructured(gripReason)));
     }
 }

@@ -56,7 +56,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
             var owner = placement.owner();
             var note = owner == null ? "" : snapshot.state().statusOf(t, owner).note();
             if (!note.isEmpty()) {
-                facts.add(Message.of("{} says: {}", t, note));
+                facts.add(Message.of("{} says: {}", t, Message.unstructured(note)));
             }
             ReplicationProblems.waitingWrites(snapshot.state(), t).ifPresent(waiting -> facts.add(waiting.message()));
         });
@@ -77,7 +77,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
         if (!awaited.isEmpty()) {
             facts.add(Message.of(
                     "{}. If that machine is certainly off: ark node confirm-lost {}",
-                    awaited,
+                    Message.unstructured(awaited),
                     placement.release().awaited().firstKey()));
         }
         FailoverLimits.onRequest(snapshot.state(), hierarchy)
@@ -104,7 +104,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
                     "{} is stopped on {}, which may not run it now: {}",
                     tag,
                     placement.owner(),
-                    snapshot.report().gripReason());
+                    Message.unstructured(snapshot.report().gripReason()));
         }
         var since = DurationText.ago(snapshot.millisSince(placement.sinceMillis()));
         return switch (placement.phase()) {
@@ -164,7 +164,10 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
         }
         var kits = KitCompatibility.of(snapshot.state(), hierarchy, node);
         if (kits.fit() != KitCompatibility.Fit.FITS) {
-            return Message.of("could take it as a last resort: {}. Next: {}", kits.text(), snapshot.remedy(kits));
+            return Message.of(
+                    "could take it as a last resort: {}. Next: {}",
+                    Message.unstructured(kits.text()),
+                    snapshot.remedy(kits));
         }
         var health = Objects.requireNonNull(snapshot.state().nodes().get(node)).health();
         if (!health.grade().isFit()) {
@@ -215,7 +218,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
                             ? "this is the node that answers; lease none"
                             : "this is the node that answers; lease valid");
             var reason = snapshot.report().gripReason();
-            facts.add(reason.isEmpty() ? lease : Message.of("{}; {}", lease, reason));
+            facts.add(reason.isEmpty() ? lease : Message.of("{}; {}", lease, Message.unstructured(reason)));
         }
         HealthProblems.ofNode(
                         snapshot.view(),

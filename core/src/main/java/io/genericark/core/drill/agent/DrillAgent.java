@@ -185,7 +185,7 @@ public final class DrillAgent {
             return Optional.of(Message.of(
                     "the last rehearsal on {} found a problem: {}. Next: ark rehearse {}",
                     view.self(),
-                    machine.rehearsal(),
+                    Message.unstructured(machine.rehearsal()),
                     tag));
         }
         return run.plan().cases().stream()
@@ -234,7 +234,8 @@ public final class DrillAgent {
 
     private static Message awaited(NodeView view, DrillRun run, Optional<String> probeFailure) {
         var state = view.cluster();
-        var probe = probeFailure.map(why -> Message.of("the probe on {} gets no answer: {}", view.self(), why));
+        var probe = probeFailure.map(
+                why -> Message.of("the probe on {} gets no answer: {}", view.self(), Message.unstructured(why)));
         return switch (run.stage()) {
             case WAITING ->
                 degradation(state, run)

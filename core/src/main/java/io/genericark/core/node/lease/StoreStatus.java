@@ -81,14 +81,17 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
         var refusal = view.store().writability().problem();
         var problem = contact.problem();
         if (refusal != null && problem == null) {
-            var line = written(Message.of("not writable: {}", refusal.text()), view, now);
+            var line = written(Message.of("not writable: {}", Message.unstructured(refusal.text())), view, now);
             return new StoreStatus(line, 0, Optional.of(consequence(view, refusal, now)));
         }
         if (problem == null) {
             return only(Message.of("has not answered yet"));
         }
         var line = view.lease().runs(now)
-                ? Message.of("not reachable for {}: {}", time(now - contact.sinceNanos()), problem.text())
+                ? Message.of(
+                        "not reachable for {}: {}",
+                        time(now - contact.sinceNanos()),
+                        Message.unstructured(problem.text()))
                 : Message.of("neither {} nor the store answers; nothing runs here", others(view));
         return new StoreStatus(line, 0, Optional.of(consequence(view, problem, now)));
     }
@@ -165,11 +168,11 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
                 .collect(Collectors.joining(", "));
     }
 
-    private static String time(long nanos) {
+    private static Message time(long nanos) {
         var seconds = (nanos + SECOND / 2) / SECOND;
         if (seconds < 120) {
-            return seconds + " s";
+            return Message.of("{} s", seconds);
         }
-        return seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
+        return seconds < 7_200 ? Message.of("{} min", seconds / 60) : Message.of("{} h", seconds / 3_600);
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.core.node.machine;
 
+import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.node.ActionResult;
@@ -143,7 +144,7 @@ final class EventHandler {
             step.note(
                     Severity.ERROR,
                     "could not release all resources: {}; trying again, and starting nothing until it works",
-                    e.result().reason());
+                    Message.unstructured(e.result().reason()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.core.node.machine;
 
+import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
@@ -49,7 +50,7 @@ final class NodeLifecycle {
     private static void notCurrent(NodeStep step) {
         var node = step.cluster.nodes().get(step.self);
         if (node != null && node.presence() == MembershipState.LEFT) {
-            step.releaseAll(Severity.INFO, step.self + " left the cluster cleanly");
+            step.releaseAll(Severity.INFO, Message.of("{} left the cluster cleanly", step.self));
         } else {
             step.releaseAll(Severity.WARNING, "the cluster has declared this incarnation of " + step.self + " lost");
         }
@@ -66,7 +67,7 @@ final class NodeLifecycle {
 
     private static void repeatRelease(NodeStep step) {
         if (step.activity == Activity.LETTING_GO && step.isReleaseOverdue()) {
-            step.note(Severity.WARNING, "still releasing all resources: {}", step.activityReason);
+            step.note(Severity.WARNING, "still releasing all resources: {}", Message.unstructured(step.activityReason));
             step.askToRelease();
         }
     }
@@ -139,7 +140,10 @@ final class NodeLifecycle {
                     "{} is stopping without a clean leave: there is no quorum."
                             + " {}; the cluster declares it lost when it has quorum again",
                     step.self,
-                    step.activity == Activity.UNPROTECTED ? "Its services keep running" : "Nothing runs here any more");
+                    Message.of(
+                            step.activity == Activity.UNPROTECTED
+                                    ? "Its services keep running"
+                                    : "Nothing runs here any more"));
             step.emit(new Effect.Stop());
         } else if (UnprotectedStop.isPending(step)) {
             UnprotectedStop.ask(step);

@@ -1,6 +1,7 @@
 package io.genericark.core.node.resources;
 
 import io.genericark.core.StoredText;
+import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -129,7 +130,7 @@ public final class ResourceRemoval {
 
     static LocalResource force(NodeStep step, Resource resource, LocalResource local, String reason) {
         var why = "remove of " + resource.tag() + " failed: " + reason;
-        step.note(Severity.ERROR, "{}; removing it by force", why);
+        step.note(Severity.ERROR, "{}; removing it by force", Message.unstructured(why));
         step.emit(new Effect.ForceRemove(resource.tag(), why));
         var attempts = local.state() instanceof LocalState.Blocked ? local.attempts() : 0;
         return local.withAttempts(attempts).with(new LocalState.Forced(why));
@@ -175,7 +176,7 @@ public final class ResourceRemoval {
                 ? "and there was nothing to kill"
                 : "and so did its forced release: " + e.result().reason();
         var why = before.reason() + ", " + byForce;
-        step.note(Severity.ERROR, "{}. Next: {}", why, ReleaseProgress.next(step.self, e.tag()));
+        step.note(Severity.ERROR, "{}. Next: {}", Message.unstructured(why), ReleaseProgress.next(step.self, e.tag()));
         return local.blocked(step.now + Placement.pauseMillis(local.attempts()) * 1_000_000, why);
     }
 }

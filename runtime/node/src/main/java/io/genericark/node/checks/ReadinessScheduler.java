@@ -3,6 +3,8 @@ package io.genericark.node.checks;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Examination;
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -310,7 +312,7 @@ public final class ReadinessScheduler {
                 .flatMap(result -> result.worse().stream()
                         .filter(problem -> reported(result.tag()).stream().noneMatch(problem::isAbout))
                         .map(problem -> Diagnostic.warning(
-                                ClusterNode.worseRehearsal(result.tag()) + problem.what(),
+                                Message.of(MessageCode.REHEARSAL_WORSE, result.tag(), Message.of(problem.what())),
                                 problem.why(),
                                 problem.next().isEmpty() ? "ark rehearse " + result.tag() : problem.next())))
                 .toList();

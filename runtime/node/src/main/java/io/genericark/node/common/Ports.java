@@ -1,5 +1,6 @@
 package io.genericark.node.common;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -90,7 +91,7 @@ public interface Ports {
         /** Makes an incarnation durable; answers with {@link io.genericark.core.node.NodeEvent.IncarnationTaken}. */
         void takeIncarnation(long atLeast);
 
-        void note(Severity severity, String text);
+        void note(Severity severity, Message message);
 
         /**
          * Stops this node after it has released everything; {@code why} is the last message that the operator reads.

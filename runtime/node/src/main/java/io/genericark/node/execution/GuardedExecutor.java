@@ -448,7 +448,7 @@ final class GuardedExecutor implements NodeExecutor {
         @Override
         public void onNotice(String what, String why, String next) {
             var notice = Diagnostic.error(what, why, next);
-            LOG.error("{}", MessageCatalogue.numbered(notice.sentence()));
+            LOG.error("{}", MessageCatalogue.numbered(notice.message()));
             notices.accept(notice);
         }
 

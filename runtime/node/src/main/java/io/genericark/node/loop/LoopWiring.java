@@ -1,5 +1,6 @@
 package io.genericark.node.loop;
 
+import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.node.NodeEvent;
@@ -83,8 +84,8 @@ public final class LoopWiring {
         }
 
         @Override
-        public void note(Severity severity, String text) {
-            var line = MessageCatalogue.numbered(text);
+        public void note(Severity severity, Message message) {
+            var line = MessageCatalogue.numbered(message);
             switch (severity) {
                 case INFO -> LOG.info("{}", line);
                 case WARNING -> LOG.warn("{}", line);

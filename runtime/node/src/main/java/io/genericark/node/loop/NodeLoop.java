@@ -1,5 +1,6 @@
 package io.genericark.node.loop;
 
+import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.node.Backlog;
 import io.genericark.core.node.Effect;
@@ -133,8 +134,9 @@ public final class NodeLoop {
         if (lateMillis > STANDSTILL_MILLIS) {
             host.note(
                     Severity.WARNING,
-                    "this node was paused for " + lateMillis + " ms: its process was stopped or swapped out, waited"
-                            + " for the disk, or got no CPU time");
+                    Message.of(
+                            "this node was paused for {} ms: its process was stopped or swapped out, waited for the disk, or got no CPU time",
+                            lateMillis));
         }
     }
 
@@ -148,7 +150,8 @@ public final class NodeLoop {
         if (millis > jumpMillis) {
             host.note(
                     Severity.WARNING,
-                    "the wall clock jumped forward by " + millis + " ms: it was set, or the machine was paused");
+                    Message.of(
+                            "the wall clock jumped forward by {} ms: it was set, or the machine was paused", millis));
         }
     }
 
@@ -192,7 +195,7 @@ public final class NodeLoop {
             case Effect.Fence e -> executor.fence(e.orders());
             case Effect.Halt e -> host.halt(e.why());
             case Effect.Stop e -> host.stopped();
-            case Effect.Note e -> host.note(e.severity(), e.text());
+            case Effect.Note e -> host.note(e.severity(), e.message());
         }
     }
 }

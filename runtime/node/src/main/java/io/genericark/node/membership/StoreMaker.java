@@ -113,7 +113,8 @@ final class StoreMaker {
     private String whyKept(ClusterState now) {
         var move = "to move it, name another place: ark store renew ADDRESS";
         return tryWrite.apply(now)
-                .map(failed -> new StoreProblems.Unusable(Message.of("{}", failed.text()), failed.next()))
+                .map(failed -> new StoreProblems.Unusable(
+                        Message.of("{}", Message.unstructured(failed.text())), failed.next()))
                 .or(() -> now.nodes().values().stream()
                         .filter(node -> !node.id().equals(settings.self()))
                         .flatMap(node -> StoreProblems.of(node).stream())

@@ -71,7 +71,7 @@ public final class UpgradeProgress {
                 ? Optional.empty()
                 : Optional.of(Message.of(
                         "this command needs the new version on all nodes, and {}",
-                        unfinished(missing(now)).sentence()));
+                        Message.unstructured(unfinished(missing(now)).sentence())));
     }
 
     /**

@@ -7,6 +7,8 @@ import io.genericark.api.NodeCheck;
 import io.genericark.codec.FormatLevels;
 import io.genericark.config.ArkConfig;
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
@@ -15,7 +17,6 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.Resource;
-import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.HealthVerdict.Grade;
 import io.genericark.core.state.NodeRole;
@@ -159,7 +160,7 @@ class HealthMonitorTest implements StrictCheckPort {
     @Test
     void aWorseRehearsalOfTheTargetKeepsTheServiceWhereItIs() {
         propose(new Command.ReportNode(
-                B, 1, List.of(Diagnostic.warning(ClusterNode.worseRehearsal(WEB) + "no route", "", ""))));
+                B, 1, List.of(Diagnostic.warning(Message.of(MessageCode.REHEARSAL_WORSE, WEB, "no route"), "", ""))));
         checks.put("raid", () -> NodeCheck.Verdict.sick("degraded"));
 
         assertThat(after(Duration.ofSeconds(10))).isEqualTo(Grade.SICK);

@@ -3,6 +3,7 @@ package io.genericark.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.FormatLevels;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
@@ -253,8 +254,8 @@ class NodeLoopTest {
         public void takeIncarnation(long atLeast) {}
 
         @Override
-        public void note(Severity severity, String text) {
-            notes.add(text);
+        public void note(Severity severity, Message text) {
+            notes.add(text.text());
         }
 
         @Override

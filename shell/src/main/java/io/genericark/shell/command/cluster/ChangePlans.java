@@ -58,7 +58,7 @@ record ChangePlans(Ark ark, String file, String again) {
         } catch (ImpossibleChangeException e) {
             throw new CommandFailure(
                     e.kind() == Rejection.Kind.NOT_FOUND ? Exit.NOT_FOUND : Exit.REFUSED,
-                    Message.of("{}\nNothing was done.", e.getMessage()));
+                    Message.of("{}\nNothing was done.", Message.of(e)));
         }
     }
 
@@ -114,7 +114,8 @@ record ChangePlans(Ark ark, String file, String again) {
                 made++;
             }
         } catch (CommandFailure e) {
-            throw new CommandFailure(e.exit(), Message.of("{}\n{}", e.getMessage(), progress(made, plan)));
+            throw new CommandFailure(
+                    e.exit(), Message.of("{}\n{}", Message.of(e), Message.unstructured(progress(made, plan))));
         } catch (InterruptedException e) {
             ark.tell(progress(made, plan));
             throw e;
@@ -195,7 +196,7 @@ record ChangePlans(Ark ark, String file, String again) {
                     return Progress.toService(snapshot, tag, null);
                 });
             } catch (CommandFailure e) {
-                ark.tell("ark: {}", e.getMessage());
+                ark.tell("ark: {}", Message.of(e));
                 exit = e.exit();
             }
         }

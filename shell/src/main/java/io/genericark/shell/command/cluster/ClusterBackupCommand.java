@@ -65,8 +65,8 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                 () -> ark().console().language().text(summary(written)) + "\n",
                 () -> Json.document("ark.cluster-backup/1", snapshot, "written", written),
                 () -> List.of(file.toString()));
-        written.missing().forEach(each -> tell("note: not in the backup: {}", each));
-        DefinitionSecrets.of(definition).sentences().forEach(each -> tell("note: {}", each));
+        written.missing().forEach(each -> tell("note: not in the backup: {}", Message.unstructured(each)));
+        DefinitionSecrets.of(definition).sentences().forEach(each -> tell("note: {}", Message.unstructured(each)));
         return exit.code();
     }
 

@@ -205,7 +205,8 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         try {
             return BackupText.parse(UserFile.read(file), file.toString());
         } catch (UnknownEncodingException e) {
-            throw Exit.FAILED.failure("{} is not a backup of a cluster, or it is damaged: {}", file, e.what());
+            throw Exit.FAILED.failure(
+                    "{} is not a backup of a cluster, or it is damaged: {}", file, Message.unstructured(e.what()));
         } catch (UnreadableBackupException e) {
             throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         }
@@ -314,7 +315,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
                         (kit + " " + version).strip());
             }
         });
-        DefinitionSecrets.of(wanted).sentences().forEach(each -> tell("note: {}", each));
+        DefinitionSecrets.of(wanted).sentences().forEach(each -> tell("note: {}", Message.unstructured(each)));
     }
 
     /** Every node keeps its copy of a kit that was not distributed in the old cluster. */

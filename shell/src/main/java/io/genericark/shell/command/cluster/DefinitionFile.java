@@ -166,7 +166,8 @@ public final class DefinitionFile {
     }
 
     private CommandFailure failure(ScriptLines.ScriptLine line, Exit exit, String text) {
-        return new CommandFailure(exit, Message.of("{}:{}: {}\nNothing was done.", name, line.number(), text));
+        return new CommandFailure(
+                exit, Message.of("{}:{}: {}\nNothing was done.", name, line.number(), Message.unstructured(text)));
     }
 
     private static Exit exit(int code) {

@@ -76,7 +76,7 @@ public final class ImportCommand extends Subcommand implements Callable<Integer>
                     "{} cannot be imported: {}. Next, on the old cluster: cibadmin --query > old.txt, or for"
                             + " LifeKeeper: lcdstatus > old.txt",
                     file,
-                    e.getMessage());
+                    Message.of(e));
         }
     }
 }

@@ -114,9 +114,9 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
         try {
             return step.run();
         } catch (IllegalArgumentException e) {
-            throw Exit.USAGE.failure("{}. Nothing was written", e.getMessage());
+            throw Exit.USAGE.failure("{}. Nothing was written", Message.of(e));
         } catch (IOException e) {
-            throw Exit.FAILED.failure("{}. Nothing was written", e.getMessage());
+            throw Exit.FAILED.failure("{}. Nothing was written", Message.of(e));
         }
     }
 
@@ -143,7 +143,9 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             }
             throw Exit.USAGE.failure(
                     "{}, and there is no terminal to ask on. Next, for example: {}",
-                    Message.of(missing.size() == 1 ? "{} is missing" : "{} are missing", String.join(" and ", missing)),
+                    Message.of(
+                            missing.size() == 1 ? "{} is missing" : "{} are missing",
+                            Message.unstructured(String.join(" and ", missing))),
                     EXAMPLE);
         }
         try (var questions = TerminalQuestions.open()) {
@@ -178,7 +180,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
         if (!differences.isEmpty()) {
             throw Exit.REFUSED.failure(
                     "this machine is set up differently: {}. Nothing was written. Next: to replace that, add --force",
-                    String.join("; ", differences));
+                    Message.unstructured(String.join("; ", differences)));
         }
     }
 
@@ -189,11 +191,12 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             if (problem.severity() == Severity.ERROR) {
                 errors.add(problem.sentence());
             } else {
-                tell("warning: {}", problem.sentence());
+                tell("warning: {}", Message.unstructured(problem.sentence()));
             }
         }
         if (!errors.isEmpty()) {
-            throw Exit.FAILED.failure("{}\nark: nothing was written", String.join("\nark: ", errors));
+            throw Exit.FAILED.failure(
+                    "{}\nark: nothing was written", Message.unstructured(String.join("\nark: ", errors)));
         }
         if (plan.origin() != Origin.GIVEN) {
             OtherNodes.silent(plan.others())
@@ -223,7 +226,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
             return Service.NOT_STARTED;
         }
         var problem = service.start();
-        problem.ifPresent(why -> tell("ark: the service did not start: {}", why));
+        problem.ifPresent(why -> tell("ark: the service did not start: {}", Message.unstructured(why)));
         return problem.isEmpty() ? Service.STARTED : Service.FAILED;
     }
 

@@ -6,6 +6,7 @@ import io.genericark.admin.AdminRequest.Inspection;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.api.Traceable.Trace;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.messages.Language;
@@ -44,7 +45,10 @@ public final class Inspections {
         var seen = ask(ark, snapshot, tag, Inspection.SNAPSHOT, "take a snapshot");
         if (!seen.outcome().equals("OK")) {
             throw Exit.FAILED.failure(
-                    "cannot take a snapshot of {}: {}, {}. Nothing was written.", tag, seen.outcome(), seen.reason());
+                    "cannot take a snapshot of {}: {}, {}. Nothing was written.",
+                    tag,
+                    Message.of(seen.outcome()),
+                    Message.unstructured(seen.reason()));
         }
         return lines(seen);
     }

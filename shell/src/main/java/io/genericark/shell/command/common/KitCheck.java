@@ -6,6 +6,7 @@ import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.api.Ability;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.replication.ReplicationPolicy;
@@ -69,7 +70,8 @@ public final class KitCheck {
 
     /** The failure for a kit that lacks an ability. */
     public static CommandFailure unable(String kit, Object tag, String cannot) {
-        return Exit.REFUSED.failure("kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, cannot, kit);
+        return Exit.REFUSED.failure(
+                "kit {} of {} cannot {}. Next: ark kit show {}", kit, tag, Message.unstructured(cannot), kit);
     }
 
     /** A kit that is yet to be pushed has no known abilities, and passes. */
@@ -135,7 +137,7 @@ public final class KitCheck {
                     .filter(text -> SecretParameters.secretIn(text).isEmpty())
                     .flatMap(text -> problem(parameter, text))
                     .ifPresent(problem -> {
-                        throw Exit.USAGE.failure("kit {}, {}", kit.name(), problem);
+                        throw Exit.USAGE.failure("kit {}, {}", kit.name(), Message.unstructured(problem));
                     });
         }
     }

@@ -76,9 +76,9 @@ public final class LocalKits {
             try {
                 return Scratch.kits(scripts, plugins, wanted);
             } catch (TrialHost.Lost e) {
-                throw Exit.FAILED.failure("kits of {} cannot be loaded: {}", scripts, e.getMessage());
+                throw Exit.FAILED.failure("kits of {} cannot be loaded: {}", scripts, Message.of(e));
             } catch (IOException e) {
-                throw Exit.FAILED.failure("cannot start a kit-host: {}", e.getMessage());
+                throw Exit.FAILED.failure("cannot start a kit-host: {}", Message.of(e));
             }
         }
 
@@ -92,7 +92,9 @@ public final class LocalKits {
     /** @param next what to type, unless the reason has its own advice */
     public static CommandFailure missing(String why, String next) {
         return Exit.NOT_FOUND.failure(
-                Diagnostic.hasAdvice(why) ? Message.of("{}", why) : Message.of("{}. Next: {}", why, next));
+                Diagnostic.hasAdvice(why)
+                        ? Message.of("{}", Message.unstructured(why))
+                        : Message.of("{}. Next: {}", Message.unstructured(why), Message.unstructured(next)));
     }
 
     /** The place of a kit, given by its name or file. */
@@ -177,7 +179,7 @@ public final class LocalKits {
                 ark.tell(
                         "warning: the node does not say which files it uses, so {} and the shipped kits are searched: {}",
                         ownScripts,
-                        e.getMessage());
+                        Message.of(e));
             }
         }
         return files;

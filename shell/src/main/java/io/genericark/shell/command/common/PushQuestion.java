@@ -1,6 +1,7 @@
 package io.genericark.shell.command.common;
 
 import io.genericark.admin.AdminRequest;
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import java.util.TreeSet;
@@ -24,8 +25,10 @@ record PushQuestion(Ark ark) {
                         String.join(", ", files),
                         push.name()));
         found.unknown()
-                .forEach((node, why) ->
-                        ark.tell("warning: {} may have changes that the push would replace: {}", node, why));
+                .forEach((node, why) -> ark.tell(
+                        "warning: {} may have changes that the push would replace: {}",
+                        node,
+                        Message.unstructured(why)));
         if (!ark.hasYes() && !ark.console().confirms("Continue?")) {
             throw Exit.FAILED.failure("nothing was done");
         }

@@ -119,13 +119,13 @@ public record VipMoves(Ark ark) {
                 dryRun.plan().findings().stream()
                         .filter(finding ->
                                 finding.kind() != PlanFinding.Kind.MISSING && finding.kind() != PlanFinding.Kind.ZONE)
-                        .forEach(finding -> ark.tell("warning: {}", finding.toString()));
+                        .forEach(finding -> ark.tell("warning: {}", Message.unstructured(finding.toString())));
                 return new Move(writes, from == null ? List.of() : dryRun.cutOff(from.value()));
             }
         } catch (CommandFailure | UnreadableSnapshotException | IllegalArgumentException e) {
             why = String.valueOf(e.getMessage());
         }
-        ark.tell("warning: it is unknown whether all clients of {} reach {}: {}", tag, to, why);
+        ark.tell("warning: it is unknown whether all clients of {} reach {}: {}", tag, to, Message.unstructured(why));
         return new Move(writes, List.of());
     }
 
@@ -137,7 +137,8 @@ public record VipMoves(Ark ark) {
                 .map(path -> "  " + path.source() + " in "
                         + path.source().place().region() + ": " + path.verdict().reason())
                 .collect(Collectors.joining("\n"));
-        var problem = Message.of("on {}, {} would lose clients that reach it now:\n{}", to, tag, clients);
+        var problem = Message.of(
+                "on {}, {} would lose clients that reach it now:\n{}", to, tag, Message.unstructured(clients));
         if (anyway != null) {
             throw Exit.REFUSED.failure(
                     "{}\nNothing was done. Next: ark vip plan {} --to {}; to move it anyway, {}",

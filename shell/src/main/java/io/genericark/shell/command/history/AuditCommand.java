@@ -4,6 +4,7 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.audit.AuditEntry;
 import io.genericark.audit.Requester;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.logging.LogLine;
@@ -101,7 +102,10 @@ public final class AuditCommand extends Subcommand implements Callable<Integer> 
                 () -> Json.document("ark.audit/1", snapshot, "audit", audit),
                 List::of);
         audit.missing()
-                .forEach(each -> tell("note: requests that {} refused are missing: {}", each.node(), each.why()));
+                .forEach(each -> tell(
+                        "note: requests that {} refused are missing: {}",
+                        each.node(),
+                        Message.unstructured(each.why())));
         return (audit.missing().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 

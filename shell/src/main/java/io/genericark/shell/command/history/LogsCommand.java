@@ -1,5 +1,6 @@
 package io.genericark.shell.command.history;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.shell.command.common.Json;
@@ -150,7 +151,7 @@ public final class LogsCommand extends Subcommand implements Callable<Integer> {
             remember(last, next.answers());
             next.missing().forEach((each, why) -> {
                 if (silent.add(each)) {
-                    tell("note: no log of {} for now: {}", each, why.getMessage());
+                    tell("note: no log of {} for now: {}", each, Message.of(why));
                 }
             });
             silent.removeAll(next.answers().keySet());

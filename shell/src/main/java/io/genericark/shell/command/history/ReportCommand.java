@@ -80,7 +80,7 @@ public final class ReportCommand extends Subcommand implements Callable<Integer>
                 .map(HistoryGap::why)
                 .distinct()
                 .forEach(why -> caveats.add(Message.of(
-                        "Operations may be missing on {}: {}", snapshot.report().node(), why)));
+                        "Operations may be missing on {}: {}", snapshot.report().node(), Message.unstructured(why))));
         return caveats;
     }
 

@@ -2,6 +2,7 @@ package io.genericark.shell.command.kit;
 
 import io.genericark.authoring.template.ApiRepository;
 import io.genericark.authoring.template.KitTemplate;
+import io.genericark.core.Message;
 import io.genericark.kitclient.plugins.PluginApi;
 import io.genericark.process.Platform;
 import io.genericark.shell.command.common.Json;
@@ -57,7 +58,7 @@ final class KitNewCommand extends Subcommand implements Callable<Integer> {
                             + " 'maven' of an installation of ark there",
                     repository.directory());
         }
-        tell("Next: {}", next(files.getFirst()));
+        tell("Next: {}", Message.unstructured(next(files.getFirst())));
         return Exit.OK.code();
     }
 

@@ -168,7 +168,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
         } catch (TrialHost.Lost e) {
             throw Exit.FAILED.failure(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw Exit.FAILED.failure("cannot start a kit-host: {}", e.getMessage());
+            throw Exit.FAILED.failure("cannot start a kit-host: {}", Message.of(e));
         }
     }
 
@@ -194,7 +194,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
                 throw Exit.REFUSED.failure(
                         "{} was not run: the node does not say what the cluster runs: {}",
                         action.word(),
-                        e.getMessage());
+                        Message.of(e));
             }
             return Optional.empty();
         }
@@ -286,7 +286,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
             throw Exit.FAILED.failure(
                     "remove failed afterwards, so its processes were killed. Undo anything else before the cluster starts {}: {}",
                     target.tag(),
-                    removed.reason());
+                    Message.unstructured(removed.reason()));
         }
         tell("{} was removed again, because the cluster may start it", target.tag());
         return code;

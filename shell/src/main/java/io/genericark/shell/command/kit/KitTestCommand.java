@@ -8,6 +8,7 @@ import io.genericark.authoring.conformance.JUnitXml;
 import io.genericark.authoring.conformance.Result;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.authoring.conformance.Subject;
+import io.genericark.core.Message;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.process.Platform;
 import io.genericark.shell.command.common.Format;
@@ -171,7 +172,7 @@ final class KitTestCommand extends Subcommand implements Callable<Integer> {
         } catch (Conformance.Unusable e) {
             throw LocalKits.missing(String.valueOf(e.getMessage()), "ark kit lint " + kit);
         } catch (IOException e) {
-            throw Exit.FAILED.failure("cannot start a kit-host: {}", e.getMessage());
+            throw Exit.FAILED.failure("cannot start a kit-host: {}", Message.of(e));
         }
     }
 
@@ -192,7 +193,7 @@ final class KitTestCommand extends Subcommand implements Callable<Integer> {
             try {
                 Files.writeString(junit, JUnitXml.of(name, results));
             } catch (IOException e) {
-                throw Exit.FAILED.failure("{} cannot be written: {}", junit, e.getMessage());
+                throw Exit.FAILED.failure("{} cannot be written: {}", junit, Message.of(e));
             }
         }
     }

@@ -130,7 +130,12 @@ final class MaintenanceTurn {
             case DisruptionBudget.Now _ -> Optional.empty();
             case Later later -> Optional.of(later);
             case DisruptionBudget.Never(String why, String next) ->
-                throw new CommandFailure(Exit.REFUSED, Message.of("{}. Nothing was done. Next: {}", why, next));
+                throw new CommandFailure(
+                        Exit.REFUSED,
+                        Message.of(
+                                "{}. Nothing was done. Next: {}",
+                                Message.unstructured(why),
+                                Message.unstructured(next)));
         };
     }
 
@@ -170,10 +175,10 @@ final class MaintenanceTurn {
                         Message.of(
                                 "nothing was changed within {}: {}. Next: {}",
                                 DurationText.text(waited),
-                                found.get().why(),
-                                found.get().next()));
+                                Message.unstructured(found.get().why()),
+                                Message.unstructured(found.get().next())));
             }
-            line.show(Message.of("waiting: {}", found.get().why()), waited);
+            line.show(Message.of("waiting: {}", Message.unstructured(found.get().why())), waited);
             ark.console().time().pause(CHECK_EVERY_MILLIS);
         }
     }

@@ -123,7 +123,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
             return run(new ResourceWizard(ark()).commands(givenTag));
         }
         var missing = givenTag == null && givenKit == null
-                ? Message.of("{} are missing", "TAG and --kit KIT")
+                ? Message.of("{} are missing", Message.of("{} and {}", "TAG", "--kit KIT"))
                 : Message.of("{} is missing", givenTag == null ? "TAG" : "--kit KIT");
         throw Exit.USAGE.failure("{}\n{}", missing, Message.of("Next: {}", SYNOPSIS));
     }
@@ -182,7 +182,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         warnWhereMissing(resource, found);
         kits.warnings().stream()
                 .filter(warning -> warning.source().equals(found.source()))
-                .forEach(warning -> tell("warning: {}", warning.sentence()));
+                .forEach(warning -> tell("warning: {}", Message.unstructured(warning.sentence())));
         tellLongRelease(resource);
         PasswordHints.of(tag, parameters).forEach(this::tell);
         return exit;

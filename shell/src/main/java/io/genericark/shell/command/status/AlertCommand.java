@@ -96,9 +96,9 @@ public final class AlertCommand extends Subcommand implements Callable<Integer> 
                             : Message.of(
                                     "there is no destination {}; {}",
                                     name,
-                                    all.stream()
+                                    Message.unstructured(all.stream()
                                             .map(Destination::name)
-                                            .collect(Collectors.joining(" ", "there are: ", ""))));
+                                            .collect(Collectors.joining(" ", "there are: ", "")))));
         }
         var results = send(chosen, config);
         remember(results, config);

@@ -1,6 +1,7 @@
 package io.genericark.shell.command.syntax;
 
 import io.genericark.config.TimingConfig.Profile;
+import io.genericark.core.Message;
 import io.genericark.core.Timing;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
@@ -68,6 +69,7 @@ public final class TimingSyntax {
     }
 
     private static CommandFailure wrong(String what) {
-        return Exit.USAGE.failure("{}; nothing was changed. Next: give {}", what, KNOWN);
+        return Exit.USAGE.failure(
+                "{}; nothing was changed. Next: give {}", Message.unstructured(what), Message.of(KNOWN));
     }
 }

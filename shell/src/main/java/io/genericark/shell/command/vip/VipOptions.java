@@ -6,6 +6,7 @@ import io.genericark.aws.vip.snapshot.Snapshot;
 import io.genericark.aws.vip.snapshot.UnreadableSnapshotException;
 import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
+import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.shell.command.common.Ark;
@@ -127,7 +128,7 @@ public final class VipOptions {
             }
             throw Exit.USAGE.failure("give the TAG of a VIP, or --from-snapshot FILE and --to NODE");
         } catch (UnreadableSnapshotException e) {
-            throw Exit.FAILED.failure("{}: {}", file == null ? tag : file, e.getMessage());
+            throw Exit.FAILED.failure("{}: {}", file == null ? tag : file, Message.of(e));
         } catch (IllegalArgumentException e) {
             throw Exit.NOT_FOUND.failure(String.valueOf(e.getMessage()));
         }

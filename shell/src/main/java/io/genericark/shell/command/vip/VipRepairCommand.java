@@ -107,7 +107,7 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
                     "{} could not read the routes of {}: {}. Next: ark rehearse {}",
                     owner,
                     tag,
-                    unplanned.map(Diagnostic::why).orElse("it has restarted"),
+                    Message.unstructured(unplanned.map(Diagnostic::why).orElse("it has restarted")),
                     tag);
         }
         return found.get();

@@ -4,6 +4,7 @@ import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.topology.PortRange;
 import io.genericark.aws.vip.walk.Clients;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
+import io.genericark.core.Message;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.Exit;
 import java.util.LinkedHashSet;
@@ -72,7 +73,7 @@ public final class WalkOptions {
         try {
             return texts.map(parser).toList();
         } catch (IllegalArgumentException e) {
-            throw Exit.USAGE.failure("{}: {}", option, e.getMessage());
+            throw Exit.USAGE.failure("{}: {}", option, Message.of(e));
         }
     }
 }

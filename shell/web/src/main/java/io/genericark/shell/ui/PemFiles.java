@@ -1,5 +1,6 @@
 package io.genericark.shell.ui;
 
+import io.genericark.core.Message;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.text.TextFile;
@@ -52,7 +53,7 @@ public final class PemFiles {
             context.init(managers.getKeyManagers(), null, null);
             return context;
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw Exit.USAGE.failure("{} and {} cannot be used for TLS: {}", certificateFile, keyFile, e.getMessage());
+            throw Exit.USAGE.failure("{} and {} cannot be used for TLS: {}", certificateFile, keyFile, Message.of(e));
         }
     }
 

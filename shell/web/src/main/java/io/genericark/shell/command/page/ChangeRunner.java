@@ -63,7 +63,12 @@ public record ChangeRunner(Ark ark, Commands.Asker asker) {
         var rest = lines.stream().skip(done).map(Line::shown).collect(Collectors.joining("; "));
         return new CommandFailure(
                 failure.exit(),
-                Message.of("{}\n{} of {} changes were made. Next: {}", failure.message(), done, lines.size(), rest));
+                Message.of(
+                        "{}\n{} of {} changes were made. Next: {}",
+                        failure.message(),
+                        done,
+                        lines.size(),
+                        Message.unstructured(rest)));
     }
 
     private ClusterSnapshot snapshot() {

@@ -1,5 +1,6 @@
 package io.genericark.shell.command.page;
 
+import io.genericark.core.Message;
 import io.genericark.shell.command.WebPage;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.session.Exit;
@@ -68,7 +69,7 @@ public final class ServedPage implements WebPage {
                     "cannot listen on {}, port {}: {}. Next: ark ui --port 0, or if the service runs: ark ui --link",
                     options.socket().getHostString(),
                     options.socket().getPort(),
-                    e.getMessage());
+                    Message.of(e));
         }
     }
 
