@@ -65,11 +65,8 @@ public final class LegacyTexts {
     /** The message without codes, in the frozen words. */
     public static Message worded(Message message) {
         var code = message.code();
-        return message.isLiteral()
-                ? message
-                : new Message(
-                        code == null ? message.template() : sentence(code),
-                        message.values().stream().map(LegacyTexts::worded).toList());
+        var values = message.values().stream().map(LegacyTexts::worded).toList();
+        return new Message(code == null ? message.template() : sentence(code), values, null, message.isLiteral());
     }
 
     /** What was stored as a template with values; it gets the code of that template. */

@@ -2,8 +2,11 @@ package io.genericark.messages;
 
 import io.genericark.core.LegacyTexts;
 import io.genericark.core.Message;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -56,7 +59,15 @@ public enum Language {
 
     /** The catalogue as JSON. */
     public static byte[] catalogue() {
-        return Resources.read("ja.json");
+        return resource("ja.json");
+    }
+
+    static byte[] resource(String name) {
+        try (var in = Objects.requireNonNull(Language.class.getResourceAsStream(name), name)) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + name, e);
+        }
     }
 
     public String text(String template, @Nullable Object... values) {

@@ -6,7 +6,6 @@ import io.genericark.core.Severity;
 import io.genericark.messages.CatalogueEntry.Explanation;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,9 +23,6 @@ public final class MessageCatalogue {
     /** A problem of a node has the same number on that node and in the cluster. */
     private static final Pattern ON_NODE = Pattern.compile("^on [^ ]+, ");
 
-    /** Where a reason or advice may follow the sentence that has the number. */
-    private static final Pattern END_OF_CLAUSE = Pattern.compile("[:;.,]( |$)| \\(|$");
-
     private final SortedMap<String, CatalogueEntry> entries = new TreeMap<>();
 
     /** The numbers by template. */
@@ -34,7 +30,7 @@ public final class MessageCatalogue {
 
     private static final class Shipped {
         static final MessageCatalogue CATALOGUE =
-                new MessageCatalogue(new String(Resources.read("catalogue.txt"), StandardCharsets.UTF_8));
+                new MessageCatalogue(new String(Language.resource("catalogue.txt"), StandardCharsets.UTF_8));
         static final MessageParser PARSER = new MessageParser(CATALOGUE.numbers.keySet());
     }
 
@@ -79,7 +75,8 @@ public final class MessageCatalogue {
         return message.forms().stream()
                 .filter(form -> !form.isLiteral())
                 .map(form -> ON_NODE.matcher(form.template()).replaceFirst(""))
-                .flatMap(key -> END_OF_CLAUSE.matcher(key).results().map(end -> key.substring(0, end.start())))
+                .flatMap(key ->
+                        MessageParser.END_OF_CLAUSE.matcher(key).results().map(end -> key.substring(0, end.start())))
                 .filter(numbers::containsKey)
                 .max(Comparator.comparingInt(String::length))
                 .map(numbers::get);
@@ -134,12 +131,11 @@ public final class MessageCatalogue {
 
     private static List<String> field(List<String> lines, String name) {
         var label = name + ": ";
-        var values = new ArrayList<String>();
-        for (var line : lines) {
-            if (line.startsWith(label) && !line.substring(label.length()).isBlank()) {
-                values.add(line.substring(label.length()));
-            }
-        }
+        var values = lines.stream()
+                .filter(line -> line.startsWith(label))
+                .map(line -> line.substring(label.length()))
+                .filter(value -> !value.isBlank())
+                .toList();
         if (values.isEmpty()) {
             throw new IllegalArgumentException(lines.getFirst() + " has no " + name);
         }

@@ -57,6 +57,9 @@ public final class MessageParser {
                     + "(?!(?:drill [0-9]+|scheduled for [0-9][-+:0-9A-Z ]*)" + END_OF_REASON + ")(.+?)"
                     + END_OF_REASON);
 
+    /** Where a reason or advice may follow a sentence. */
+    static final Pattern END_OF_CLAUSE = Pattern.compile("[:;.,]( |\\z)| \\(|\\z");
+
     /** Stands for the spaces of a user's reason, which so is one word. */
     private static final char GLUE = '\uFFFF';
 
@@ -74,7 +77,7 @@ public final class MessageParser {
         phrases = Set.copyOf(known);
         templates = Stream.concat(known.stream(), JOINTS.stream())
                 .distinct()
-                .map(Template::new)
+                .map(Template::of)
                 .filter(template -> template.words() > 0 || JOINTS.contains(template.text()) || isEnding(template))
                 .sorted((a, b) -> a.length() == b.length() ? a.text().compareTo(b.text()) : b.length() - a.length())
                 .toList();
@@ -265,7 +268,7 @@ public final class MessageParser {
      * An English template, prepared for finding it in a text. A place between punctuation takes a clause, which may be a kit's own words. A
      * place inside a sentence takes only a name or a short phrase, so the words of a kit cannot pass for the sentence around them.
      */
-    private static final class Template {
+    private record Template(String text, List<String> literals, List<Boolean> clauses, long words, String longest) {
         private static final String PLACE = "{}";
         private static final Pattern BEFORE_CLAUSE = Pattern.compile("(?s)|.*([:;.,?] |\\(|\\?|(although|but|then) )");
         private static final Pattern AFTER_CLAUSE = Pattern.compile("(?s)|([:;.,)]| \\(| Next: ).*");
@@ -274,25 +277,16 @@ public final class MessageParser {
                 "an are be been cannot could does for from has have in is it its no not of on the to was with would"
                         .split(" ", -1));
 
-        private final String text;
-        private final List<String> literals;
-        private final List<Boolean> clauses;
-        private final long words;
-        private final String longest;
-
-        Template(String text) {
-            this.text = text;
-            literals = List.of(text.split(Pattern.quote(PLACE), -1));
-            clauses = IntStream.range(0, places())
-                    .mapToObj(place -> BEFORE_CLAUSE.matcher(literal(place)).matches()
-                            && AFTER_CLAUSE.matcher(literal(place + 1)).matches())
+        static Template of(String text) {
+            var literals = List.of(text.split(Pattern.quote(PLACE), -1));
+            var clauses = IntStream.range(1, literals.size())
+                    .mapToObj(next ->
+                            BEFORE_CLAUSE.matcher(literals.get(next - 1)).matches()
+                                    && AFTER_CLAUSE.matcher(literals.get(next)).matches())
                     .toList();
-            longest = Collections.max(literals, Comparator.comparingInt(String::length));
-            words = WORD.matcher(text).results().count();
-        }
-
-        String text() {
-            return text;
+            var longest = Collections.max(literals, Comparator.comparingInt(String::length));
+            return new Template(
+                    text, literals, clauses, WORD.matcher(text).results().count(), longest);
         }
 
         int places() {
@@ -302,10 +296,6 @@ public final class MessageParser {
         /** The text before this place; with {@link #places}, the text after the last one. */
         String literal(int place) {
             return literals.get(place);
-        }
-
-        long words() {
-            return words;
         }
 
         /** The number of characters that are its own. */
@@ -335,7 +325,10 @@ public final class MessageParser {
 
         private boolean begins(String message, int place, int from) {
             if (place == places()) {
-                return from == message.length() || isBoundary(message, from);
+                return END_OF_CLAUSE
+                        .matcher(message)
+                        .region(from, message.length())
+                        .lookingAt();
             }
             var isClause = place > 0 && takesClause(place);
             var next = literal(place + 1);
@@ -356,19 +349,12 @@ public final class MessageParser {
             return position < text.length() ? text.indexOf(literal, position + 1) : -1;
         }
 
-        private static boolean isBoundary(String text, int at) {
-            return text.startsWith(" (", at)
-                    || (":;.,".indexOf(text.charAt(at)) >= 0
-                            && (at + 1 == text.length() || text.charAt(at + 1) == ' '));
-        }
-
         /** True for one word, and for a list of names or settings. */
         static boolean isNames(String value) {
-            if (value.indexOf(' ') < 0) {
-                return true;
-            }
-            var rest = withoutParentheses(value);
-            return isPhrase(value) && List.of(rest.split(" ", -1)).stream().noneMatch(PROSE::contains);
+            return value.indexOf(' ') < 0
+                    || (isPhrase(value)
+                            && Stream.of(withoutParentheses(value).split(" ", -1))
+                                    .noneMatch(PROSE::contains));
         }
 
         /** True if it has no end of a clause, except in parentheses. */
@@ -379,12 +365,8 @@ public final class MessageParser {
 
         private static String withoutParentheses(String value) {
             var open = value.indexOf(" (");
-            return open < 0 ? value : value.substring(0, open) + value.substring(endOfParentheses(value, open));
-        }
-
-        private static int endOfParentheses(String value, int open) {
             var close = value.lastIndexOf(')');
-            return close > open ? close + 1 : open;
+            return open < 0 || close < open ? value : value.substring(0, open) + value.substring(close + 1);
         }
     }
 }

@@ -122,6 +122,6 @@ class LanguageTest {
     @ValueSource(strings = {"オペレーター", "却下", "投票者", "注記", "} 前"})
     void oneThingHasOneTerm(String variant) {
         assertThat(List.of("ja.json", "catalogue.txt"))
-                .noneMatch(file -> new String(Resources.read(file), UTF_8).contains(variant));
+                .noneMatch(file -> new String(Language.resource(file), UTF_8).contains(variant));
     }
 }

@@ -56,28 +56,23 @@ public final class ChangeProblems {
 
     /** How far the change has come. */
     public static Message progress(ClusterState state, TimingChange change) {
+        var unanswered = state.nodes().values().stream()
+                .filter(node -> node.presence().mayAct() && !change.agreed().contains(node.id()))
+                .map(ClusterNode::id)
+                .toList();
         return switch (change.stage()) {
             case PROPOSED ->
                 Message.of(
                         "a change of the timing to {} waits for {}",
                         change.to().words(),
-                        unanswered(state, change).isEmpty()
+                        unanswered.isEmpty()
                                 ? Message.of("the last change of voters to be confirmed")
-                                : Message.of("the answer of {}", Message.words(unanswered(state, change))));
+                                : Message.of("the answer of {}", Message.words(unanswered)));
             case UNCONFIRMED ->
                 Message.of(
                         "the cluster uses {}; waiting until leases by the previous timing have run out",
                         change.to().words());
         };
-    }
-
-    private static List<String> unanswered(ClusterState state, TimingChange change) {
-        return state.nodes().values().stream()
-                .filter(n -> n.presence().mayAct())
-                .map(ClusterNode::id)
-                .filter(id -> !change.agreed().contains(id))
-                .map(Object::toString)
-                .toList();
     }
 
     /** How far the change has come. */

@@ -151,11 +151,9 @@ public final class ClusterProblems {
             if (what != null) {
                 var copy = data.copies().get(node);
                 var next = copy == null || copy.next().isEmpty() ? "ark data status" : copy.next();
+                var why = Message.unstructured(copy == null ? "no check has reported it" : copy.why());
                 found.add(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, Message.of(next))
-                        .because(
-                                copy == null
-                                        ? Message.of("no check has reported it")
-                                        : Message.unstructured(copy.why())));
+                        .because(why));
             }
         }
     }

@@ -37,10 +37,7 @@ public final class FencingProblems {
                         Kind.STATE,
                         "fence " + id,
                         id,
-                        Message.of(
-                                "{} is lost and not yet confirmed off: {}",
-                                id,
-                                Message.unstructured(progress(view, id, fence))),
+                        Message.of("{} is lost and not yet confirmed off: {}", id, progress(view, id, fence)),
                         next(view.state(), id)));
             }
         });
@@ -85,9 +82,7 @@ public final class FencingProblems {
                         "{} waits until {} is confirmed off{}",
                         hierarchy.name(),
                         node.id(),
-                        fence == null
-                                ? ""
-                                : Message.of(": {}", Message.unstructured(progress(view, node.id(), fence)))),
+                        fence == null ? "" : Message.of(": {}", progress(view, node.id(), fence))),
                 next(view.state(), node.id())));
     }
 
@@ -110,15 +105,12 @@ public final class FencingProblems {
         }
         var next = Message.of(by == null ? "ark why {}" : "start the machine of {}", id);
         return Problem.error(Kind.LOST_NODE, "lost " + id, id, Message.of("{} is lost", id), next)
-                .because(
-                        reasons.size() < 2
-                                ? reasons.stream().findFirst().orElse(Problem.NONE)
-                                : Message.joined(reasons));
+                .because(Message.joined(reasons));
     }
 
-    private static String progress(ClusterView view, NodeId node, Fence fence) {
+    private static Message progress(ClusterView view, NodeId node, Fence fence) {
         if (fence.attempt() == null && Fences.hasWrongTarget(view.state(), node)) {
-            return FencingCheck.wrongTarget(node).text();
+            return FencingCheck.wrongTarget(node);
         }
         var parts = new ArrayList<String>();
         var attempt = fence.attempt();
@@ -127,7 +119,7 @@ public final class FencingProblems {
             parts.add(attempt.by() + " is shutting it down" + (view.hasClock() ? age : ""));
         }
         fence.problems().forEach((by, why) -> parts.add(by + " has tried: " + why));
-        return parts.isEmpty() ? "no node has begun to shut it down" : String.join("; ", parts);
+        return Message.unstructured(parts.isEmpty() ? "no node has begun to shut it down" : String.join("; ", parts));
     }
 
     private static Message next(ClusterState state, NodeId node) {

@@ -81,21 +81,18 @@ public final class ReplicationProblems {
                         .because(Message.of("its queries see old data, and its promotion would take longer")));
             }
         }
-        var replication = state.replicationOf(tag);
-        var what = Message.of("{} would not fail over", tag);
-        if (following.isEmpty()
-                || following.stream().anyMatch(node -> ReplicationForecast.wouldBePromoted(state, tag, node))) {
-            return found;
-        } else if (replication.policy().mode() != ReplicationPolicy.Mode.ASYNCHRONOUS) {
-            found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, DATA_STATUS)
-                    .because(Message.of("only {} is known to have every acknowledged write", primary)));
-        } else {
-            var next =
+        var policy = state.replicationOf(tag).policy();
+        if (!following.isEmpty()
+                && following.stream().noneMatch(node -> ReplicationForecast.wouldBePromoted(state, tag, node))) {
+            var what = Message.of("{} would not fail over", tag);
+            var mayLose = policy.mode() == ReplicationPolicy.Mode.ASYNCHRONOUS;
+            var allow =
                     Message.of("ark data status; to allow more: ark resource set {} --policy accept-loss=AMOUNT", tag);
-            found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, next)
-                    .because(Message.of(
-                            "no standby is within accept-loss={}",
-                            replication.policy().acceptLoss())));
+            var why = mayLose
+                    ? Message.of("no standby is within accept-loss={}", policy.acceptLoss())
+                    : Message.of("only {} is known to have every acknowledged write", primary);
+            found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, mayLose ? allow : DATA_STATUS)
+                    .because(why));
         }
         return found;
     }

@@ -67,8 +67,7 @@ public final class ServiceProblems {
         var placement = state.placementOf(hierarchy.key());
         var awaited = ReleaseProblems.awaited(view, name);
         if (placement.phase() == Phase.OUT && state.anyWanted(hierarchy)) {
-            var fencing = FencingProblems.waiting(view, hierarchy);
-            found.add(fencing.isPresent() ? fencing.get() : outOfService(hierarchy, placement));
+            found.add(FencingProblems.waiting(view, hierarchy).orElseGet(() -> outOfService(hierarchy, placement)));
         } else if (placement.phase() == Phase.UNPROTECTED) {
             found.add(unprotected(view, name));
         } else if (!placement.release().blocked().isEmpty()) {
@@ -185,34 +184,24 @@ public final class ServiceProblems {
         var status = state.statusOf(tag, owner);
         var note = Message.unstructured(notes.getOrDefault(tag, status.note()));
         var check = Message.of("ark resource check {} --node {}", tag, owner);
-        switch (status.state()) {
-            case ISU ->
-                found.add(Problem.warning(
-                                Kind.FINDING,
-                                "resource " + tag,
-                                tag,
-                                Message.of("{} is in service with a warning on {}", tag, owner),
-                                Diagnostic.hasAdvice(note.text()) ? Problem.NONE : check)
-                        .because(note));
-            case OSF ->
-                found.add(Problem.error(
-                                Kind.OUTAGE,
-                                "failed " + tag,
-                                tag,
-                                Message.of("{} has failed on {}", tag, owner),
-                                Message.of("ark why {}", tag))
-                        .because(note));
-            case ILLSTATE ->
-                found.add(Problem.error(
-                                Kind.STATE,
-                                "unknown " + tag,
-                                tag,
-                                Message.of("the state of {} is unknown on {}", tag, owner),
-                                check)
-                        .because(note));
-            case ISP, OSU -> {
-                // as it should be, or a problem of its hierarchy
+        var problem = switch (status.state()) {
+            case ISU -> {
+                var what = Message.of("{} is in service with a warning on {}", tag, owner);
+                var next = Diagnostic.hasAdvice(note.text()) ? Problem.NONE : check;
+                yield Problem.warning(Kind.FINDING, "resource " + tag, tag, what, next);
             }
+            case OSF -> {
+                var what = Message.of("{} has failed on {}", tag, owner);
+                yield Problem.error(Kind.OUTAGE, "failed " + tag, tag, what, Message.of("ark why {}", tag));
+            }
+            case ILLSTATE -> {
+                var what = Message.of("the state of {} is unknown on {}", tag, owner);
+                yield Problem.error(Kind.STATE, "unknown " + tag, tag, what, check);
+            }
+            case ISP, OSU -> null; // as it should be, or a problem of its hierarchy
+        };
+        if (problem != null) {
+            found.add(problem.because(note));
         }
     }
 

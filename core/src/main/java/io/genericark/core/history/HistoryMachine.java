@@ -1,9 +1,13 @@
 package io.genericark.core.history;
 
 import io.genericark.core.Pass;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.Scope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -26,12 +30,12 @@ public final class HistoryMachine {
         if (!applied.isAccepted()) {
             return new HistoryUpdate(open.at(applied.index(), applied.atMillis()), List.of());
         }
-        var step = new HistoryStep(open, applied, pass == Pass.FULL ? Scope.ALL : HistoryScope.of(open, applied));
+        var step = new HistoryStep(open, applied, pass == Pass.FULL ? Scope.ALL : scope(open, applied));
         NodeOperations.derive(step);
         ServiceOperations.derive(step);
         KitEdits.derive(step); // after them, so that the other operations have the ids that earlier versions give them
         DrillOperations.derive(step);
-        FailedChecks.note(step);
+        noteFailedChecks(step, applied.submission().command());
         return step.update();
     }
 
@@ -41,27 +45,45 @@ public final class HistoryMachine {
     }
 
     /** Remembers the failed checks of a resource that is in service still: if it fails for good, they are where that began. */
-    static final class FailedChecks {
-        private FailedChecks() {}
-
-        static void note(HistoryStep step) {
-            note(step, step.applied.submission().command());
-        }
-
-        private static void note(HistoryStep step, Command command) {
-            if (command instanceof Command.Batch batch) {
-                batch.commands().forEach(each -> note(step, each));
-            } else if (command instanceof Command.Report report) {
-                var status = step.applied.after().statusOf(report.tag(), report.node());
-                if (status.state().inService() && status.verdict().isFailure()) {
-                    var before = step.failedChecks.getOrDefault(report.tag(), Steps.NONE);
-                    step.failedChecks.put(
-                            report.tag(),
-                            before.plus(step.events(Set.of(report.tag().value()))));
-                } else {
-                    step.failedChecks.remove(report.tag());
-                }
+    private static void noteFailedChecks(HistoryStep step, Command command) {
+        if (command instanceof Command.Batch batch) {
+            batch.commands().forEach(each -> noteFailedChecks(step, each));
+        } else if (command instanceof Command.Report report) {
+            var status = step.applied.after().statusOf(report.tag(), report.node());
+            if (status.state().inService() && status.verdict().isFailure()) {
+                var before = step.failedChecks.getOrDefault(report.tag(), Steps.NONE);
+                step.failedChecks.put(
+                        report.tag(),
+                        before.plus(step.events(Set.of(report.tag().value()))));
+            } else {
+                step.failedChecks.remove(report.tag());
             }
         }
+    }
+
+    /** The hierarchies whose operation a command may begin, change or end. */
+    private static Scope scope(OpenOperations open, AppliedCommand applied) {
+        if (open.index() != applied.before().index()
+                || applied.submission().command() instanceof Command.OperatorCommand) {
+            return Scope.ALL;
+        }
+        var tags = new ArrayList<>(open.failedChecks().keySet());
+        for (var event : applied.result().events()) {
+            if (!event.subject().isBlank()) {
+                tags.add(new Tag(event.subject()));
+            }
+        }
+        var isNodeUnsettled = false;
+        for (var operation : open.operations()) {
+            isNodeUnsettled |= operation.kind().isOfNode();
+            if (operation.kind() == OperationKind.RECOVERY) { // it may have become a failover
+                tags.addAll(operation.tags());
+            }
+        }
+        if (isNodeUnsettled) { // what was left running takes over the steps of its node
+            Hierarchies.withPlacement(applied.after(), p -> p.phase() == Phase.UNPROTECTED)
+                    .forEach(hierarchy -> tags.add(hierarchy.key()));
+        }
+        return Scope.ofChanges(applied.before(), applied.after()).plus(tags);
     }
 }

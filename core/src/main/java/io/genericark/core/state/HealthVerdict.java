@@ -47,10 +47,9 @@ public record HealthVerdict(Grade grade, String check, String reason, long leave
     public Message about(NodeId node) {
         return switch (grade) {
             case HEALTHY -> Message.of("{} is healthy", node);
-            case ANNOUNCED -> Message.of("{} will go down ({}: {})", node, check, Message.unstructured(reason));
-            case RECOVERING ->
-                Message.of("{} was sick a short time ago ({}: {})", node, check, Message.unstructured(reason));
-            case SICK -> Message.of("{} is sick ({}: {})", node, check, Message.unstructured(reason));
+            case ANNOUNCED -> Message.of("{} will go down ({}: {})", node, check, reason);
+            case RECOVERING -> Message.of("{} was sick a short time ago ({}: {})", node, check, reason);
+            case SICK -> Message.of("{} is sick ({}: {})", node, check, reason);
         };
     }
 }

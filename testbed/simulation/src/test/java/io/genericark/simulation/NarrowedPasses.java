@@ -55,7 +55,10 @@ final class NarrowedPasses {
             requireEqual("the result of a log entry (see SchedulingScope)", narrowed, full);
             var applied = new AppliedCommand(before, submission, narrowed);
             var update = HistoryMachine.apply(history, applied);
-            requireEqual("the history (see HistoryScope)", update, HistoryMachine.apply(history, applied, Pass.FULL));
+            requireEqual(
+                    "the history (see HistoryMachine.scope)",
+                    update,
+                    HistoryMachine.apply(history, applied, Pass.FULL));
             history = update.open();
         }
         return narrowed;
