@@ -97,6 +97,13 @@ public record Message(
         return equals(other) || (!values.isEmpty() && values.getLast().concludesWith(other));
     }
 
+    /** The part in which its text begins. */
+    public Message firstPart() {
+        return !values.isEmpty() && template.startsWith(PLACE)
+                ? values.getFirst().firstPart()
+                : this;
+    }
+
     /** The message that it continues after a semicolon; otherwise itself. */
     public Message firstClause() {
         return !values.isEmpty() && template.startsWith(PLACE + ";") ? values.getFirst() : this;

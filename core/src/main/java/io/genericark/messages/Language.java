@@ -99,7 +99,8 @@ public enum Language {
                 return filled(translated, form.values());
             }
         }
-        return message.values().isEmpty() && message.template().indexOf(' ') >= 0
+        return message.values().isEmpty()
+                        && !Message.unstructured(message.template()).isLiteral()
                 ? japanese(Parser.ENGLISH.parse(message.template()))
                 : message.filled(Language::japanese);
     }

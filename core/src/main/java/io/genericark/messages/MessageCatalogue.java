@@ -51,7 +51,8 @@ public final class MessageCatalogue {
     /** Empty if it has no number. A message with a code keeps its number in any wording, and no literal decides it. */
     public static String numberOf(Message message) {
         var worded = LegacyTexts.worded(message);
-        return get().lookUp(worded).orElseGet(() -> numberOf(withoutForeignText(worded)));
+        var number = get().lookUp(worded);
+        return number.isPresent() ? number.get() : numberOf(withoutForeignText(worded));
     }
 
     /** For a text that has arrived without its template. */
@@ -64,11 +65,8 @@ public final class MessageCatalogue {
     }
 
     /** The number of the longest template that is the first clauses of the message. */
-    Optional<String> lookUp(Message message) {
-        var first = message;
-        while (!first.values().isEmpty() && first.template().startsWith("{}")) {
-            first = first.values().getFirst();
-        }
+    private Optional<String> lookUp(Message message) {
+        var first = message.firstPart();
         if (first.values().isEmpty() && !first.isLiteral() && !numbers.containsKey(first.template())) {
             return Optional.empty();
         }
@@ -84,7 +82,7 @@ public final class MessageCatalogue {
 
     /** Earlier versions send some words of a sentence, such as a state, as values. So only a literal of one word is kept. */
     private static String withoutForeignText(Message message) {
-        return message.isLiteral() && message.template().indexOf(' ') >= 0
+        return message.isLiteral() && !Message.unstructured(message.template()).isLiteral()
                 ? "?"
                 : message.filled(MessageCatalogue::withoutForeignText);
     }

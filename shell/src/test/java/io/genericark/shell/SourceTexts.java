@@ -235,7 +235,7 @@ final class SourceTexts {
 
     private List<String> call(MethodInvocationTree call, int depth) {
         var callee = callee(call);
-        if (callee.equals("Message.of")) {
+        if (callee.equals("Message.of") || callee.equals("Message.unstructured")) {
             return filled(call.getArguments(), depth);
         }
         var dot = callee.lastIndexOf('.');

@@ -67,7 +67,8 @@ public final class ServiceProblems {
         var placement = state.placementOf(hierarchy.key());
         var awaited = ReleaseProblems.awaited(view, name);
         if (placement.phase() == Phase.OUT && state.anyWanted(hierarchy)) {
-            found.add(FencingProblems.waiting(view, hierarchy).orElseGet(() -> outOfService(hierarchy, placement)));
+            var fencing = FencingProblems.waiting(view, hierarchy);
+            found.add(fencing.isPresent() ? fencing.get() : outOfService(hierarchy, placement));
         } else if (placement.phase() == Phase.UNPROTECTED) {
             found.add(unprotected(view, name));
         } else if (!placement.release().blocked().isEmpty()) {
