@@ -90,7 +90,7 @@ public enum Language {
 
     /** The longest template wins, because the parts of a sentence translate badly one by one. */
     private static String japanese(Message message) {
-        if (message.isLiteral()) {
+        if (message.isLiteral() || message.isEmpty()) {
             return message.template();
         }
         for (var form : message.forms().reversed()) {
