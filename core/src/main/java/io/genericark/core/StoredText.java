@@ -1,5 +1,7 @@
 package io.genericark.core;
 
+import java.util.List;
+
 /** Measures and shortens the texts that the replicated state keeps. Replicas decide by these results, so a change needs a {@code Feature}. */
 public final class StoredText {
     /** Ends a text that was shortened. */
@@ -57,7 +59,7 @@ public final class StoredText {
             return message;
         }
         if (values.isEmpty() || values.size() > MOST_VALUES) {
-            return Message.of(shortened(message.text(), most));
+            return new Message(shortened(message.text(), most), List.of(), null, message.isLiteral());
         }
         var share = Math.max(LEAST_PER_VALUE, most / values.size());
         var shorter = values.stream().map(value -> shortened(value, Math.max(share, bytes(value) - excess)));

@@ -11,7 +11,6 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.ReportLimits;
-import io.genericark.core.state.ClusterNode;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.rehearsal.RehearsalFindings;
 import io.genericark.rehearsal.RehearsalLog;
