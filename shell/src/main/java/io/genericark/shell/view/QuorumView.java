@@ -70,7 +70,7 @@ public record QuorumView(
             return Message.of(
                     "NO QUORUM: this node reaches enough voters, but has no lease: {}. Nothing can be changed or moved from"
                             + " here, and this data may be out of date",
-                    gripReason.isEmpty() ? Message.of("it is waiting for one") : gripReason);
+                    gripReason.isEmpty() ? Message.of("it is waiting for one") : Message.unstructured(gripReason));
         }
         return Message.of(
                 "NO QUORUM: this node reaches {} of {} voters and needs {}{}{}. Nothing can be changed or moved from"
