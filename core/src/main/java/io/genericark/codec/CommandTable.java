@@ -84,6 +84,8 @@ final class CommandTable {
             new Row(Command.ClearFailures.class, "ClearFailures", 4),
             new Row(Command.TryAgain.class, "TryAgain", 4),
             new Row(Command.CountdownOver.class, "CountdownOver", 5),
+            new Row(Command.MovePrepared.class, "MovePrepared", 7),
+            new Row(Command.MoveTimeOver.class, "MoveTimeOver", 7),
             new Row(Command.StartDrill.class, "StartDrill", 6),
             new Row(Command.CancelDrill.class, "CancelDrill", 6),
             new Row(Command.DrillDue.class, "DrillDue", 6),

@@ -18,6 +18,7 @@ import io.genericark.core.drill.Drills;
 import io.genericark.core.history.OperationId;
 import io.genericark.core.history.Route;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Replication;
@@ -141,6 +142,10 @@ final class CoreModule extends SimpleModule {
         @JsonSetter(nulls = Nulls.SET)
         @Nullable
         NodeId next();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @Nullable
+        PlannedMove move();
 
         @JsonSetter(nulls = Nulls.SET)
         @Nullable

@@ -9,9 +9,11 @@ import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.placement.PlacementRules;
 import io.genericark.core.replication.Standby;
+import io.genericark.core.resource.Action;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.ClusterStore;
@@ -65,6 +67,7 @@ public final class FormatLevels {
             new NewProperty(6, Fence.class, "resources", new TreeSet<>()),
             new NewProperty(5, ClusterState.class, "policies", PlacementPolicies.NONE),
             new NewProperty(6, PlacementPolicies.class, "switchovers", new TreeMap<>()),
+            new NewProperty(7, Placement.class, "move", null),
             new NewProperty(6, ClusterNode.class, "health", NodeHealth.NONE),
             new NewProperty(5, ClusterState.class, "data", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "replication", new TreeMap<>()),
@@ -88,7 +91,8 @@ public final class FormatLevels {
             new NewProperty(5, Reconfiguration.class, "store", null));
 
     /** Constants that were added to an enum. */
-    static final Map<Enum<?>, Integer> CONSTANTS = Map.of(Phase.UNPROTECTED, 5, UnreleasedResource.Until.OFF, 5);
+    static final Map<Enum<?>, Integer> CONSTANTS =
+            Map.of(Phase.UNPROTECTED, 5, UnreleasedResource.Until.OFF, 5, Action.PREPARE_MOVE, 7);
 
     /**
      * A property that was added to a record.

@@ -74,6 +74,8 @@ public enum Safeguard {
     WORD_NAMES_EPOCH,
     /** A hierarchy that is being released is placed again only after its owner has reported the release. */
     RELEASE_BEFORE_MOVE,
+    /** A planned move stops a service only after its target has confirmed that it can act. */
+    PREPARE_BEFORE_MOVE,
     /** A resource that could not be removed counts as out only when its forced release is known to have worked. */
     REMOVED_BEFORE_OUT,
     /** A remove that was postponed has stopped nothing, and is ordered again. */

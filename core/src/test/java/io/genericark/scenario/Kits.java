@@ -22,6 +22,7 @@ final class Kits {
     /** How one call of an action behaves. */
     record Conduct(End end, ActionResult result, long millis) {
         static final Conduct FINE = new Conduct(End.ANSWERS, ActionResult.OK, 100);
+        static final Conduct NO_SUCH_ACTION = new Conduct(End.ANSWERS, ActionResult.of(Outcome.UNSUPPORTED, ""), 0);
     }
 
     /** The behaviour of an action on one node or on all, for a limited number of calls. The newest rule wins. */
@@ -75,6 +76,6 @@ final class Kits {
                 return rule.conduct();
             }
         }
-        return Conduct.FINE;
+        return order.action() == Action.PREPARE_MOVE ? Conduct.NO_SUCH_ACTION : Conduct.FINE;
     }
 }

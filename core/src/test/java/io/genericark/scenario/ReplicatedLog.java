@@ -50,7 +50,8 @@ final class ReplicatedLog {
         if (refusal != null) {
             var stale = refusal.kind() == Rejection.Kind.STALE ? "ignored (" + by + "): " : "refused: ";
             trace.event("log", stale + refusal.text());
-        } else if (applied.events().isEmpty() && !(command instanceof Command.ReportKits)) {
+        } else if (applied.events().isEmpty()
+                && !(command instanceof Command.ReportKits || command instanceof Command.MovePrepared)) {
             trace.event("log", "accepted: " + command);
         }
     }

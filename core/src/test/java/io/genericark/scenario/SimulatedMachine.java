@@ -72,7 +72,7 @@ final class SimulatedMachine {
             active.add(order.tag());
         }
         var routine = order.action() == Action.QUICK_CHECK || order.action() == Action.DEEP_CHECK;
-        if (!routine) {
+        if (!routine && order.action() != Action.PREPARE_MOVE) {
             trace.event(id, order.action().word() + " " + order.tag() + with(order) + ", epoch " + order.epoch());
         }
         running.put(order.actionId(), order);
@@ -96,10 +96,8 @@ final class SimulatedMachine {
             active.remove(order.tag());
         }
         var text = order.action().word() + " " + order.tag() + with(order) + ": " + result.outcome();
-        if (!ok || !result.warning().isEmpty()) {
-            trace.event(id, text + " " + result.reason() + result.warning());
-        } else {
-            trace.event(id, text);
+        if (order.action() != Action.PREPARE_MOVE || result.outcome() != ActionResult.Outcome.UNSUPPORTED) {
+            trace.event(id, ok && result.warning().isEmpty() ? text : text + " " + result.reason() + result.warning());
         }
         node.accept(new NodeEvent.ActionFinished(order.actionId(), result));
     }

@@ -1,5 +1,6 @@
 package io.genericark.scenario;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -58,6 +59,7 @@ final class Stage {
     void ask(Command command) {
         if (actors.isEmpty()) {
             log.commit(command, "admin");
+            confirmMoves();
             watch();
             return;
         }
@@ -69,6 +71,20 @@ final class Stage {
                 trace.event("log", "no quorum: nothing is committed; was asked for " + command);
             }
         });
+    }
+
+    /** Without nodes, every planned move is confirmed at once. */
+    private void confirmMoves() {
+        log.state()
+                .placements()
+                .keySet()
+                .forEach(key -> log.state()
+                        .placementOf(key)
+                        .preparing()
+                        .ifPresent(move -> move.awaited()
+                                .forEach((node, incarnation) -> log.commit(
+                                        new Command.MovePrepared(node, incarnation, key, move.since(), Message.of("")),
+                                        node.value()))));
     }
 
     /** Every node that reaches the leader applies the committed state. */

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.kit.KitOverride;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
 import java.nio.file.Path;
@@ -103,7 +104,7 @@ class MariadbFailuresIT extends DatabaseFailures<ReplicatedMariadb, MariadbServe
         database.links.isolate(A);
         servers.must(A, "create or replace table shop.unshipped (n int)");
 
-        accepted(cluster.node(A), new Command.Switchover(DB, B, "the test wants it"));
+        accepted(cluster.node(A), new Command.Switchover(DB, B, "the test wants it", KitOverride.KITS));
 
         assertThat(database.awaitSuccessor(term)).isEqualTo(A);
         database.links.repair();

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.kit.KitOverride;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
 import java.io.IOException;
@@ -115,7 +116,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
         var term = database.replication().term();
         database.isolate(A);
 
-        accepted(cluster.node(A), new Command.Switchover(PG, B, "the test wants it"));
+        accepted(cluster.node(A), new Command.Switchover(PG, B, "the test wants it", KitOverride.KITS));
 
         assertThat(database.awaitSuccessor(term)).isEqualTo(A);
         database.links.repair();

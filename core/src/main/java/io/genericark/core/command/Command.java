@@ -332,7 +332,7 @@ public sealed interface Command {
     record ScheduleSwitchover(Tag tag, NodeId to, long atMillis, String time, String reason, KitOverride overlook)
             implements OperatorCommand {}
 
-    /** Forgets the scheduled switchover of the hierarchy, also one that has not taken place. */
+    /** Forgets the switchover of the hierarchy that is scheduled or being prepared, also one that has not taken place. */
     record CancelSwitchover(Tag tag) implements OperatorCommand {}
 
     /**
@@ -342,6 +342,17 @@ public sealed interface Command {
      * @param lateMillis how long ago
      */
     record SwitchoverDue(NodeId node, long incarnation, Tag tag, long since, long lateMillis) implements Command {}
+
+    /**
+     * The node has done its part in the first step of a planned move.
+     *
+     * @param since names the attempt, see {@code PlannedMove}
+     * @param refusal why the hierarchy must not move; empty when it may
+     */
+    record MovePrepared(NodeId node, long incarnation, Tag tag, long since, Message refusal) implements Command {}
+
+    /** The time for that step, or the pause after its refusal, is over by the clock of the owner. */
+    record MoveTimeOver(NodeId node, long incarnation, Tag tag, long since) implements Command {}
 
     /** Releases the hierarchy and restores it on the same node, with its present parameters. */
     record Restart(Tag tag) implements OperatorCommand {}

@@ -5,6 +5,7 @@ import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.placement.ScheduledSwitchover;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Handovers;
@@ -12,11 +13,12 @@ import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Nodes that are not healthy, and scheduled switchovers. What needs no action has the severity INFO. */
+/** Nodes that are not healthy, and planned moves. What needs no action has the severity INFO. */
 public final class HealthProblems {
     private HealthProblems() {}
 
@@ -29,6 +31,8 @@ public final class HealthProblems {
                     .forEach(hierarchy -> staying(state, hierarchy).ifPresent(found::add));
         }
         state.policies().switchovers().forEach((tag, switchover) -> found.add(scheduled(view, tag, switchover)));
+        Hierarchies.withPlacement(state, placement -> placement.move() != null)
+                .forEach(hierarchy -> planned(state, hierarchy).ifPresent(found::add));
         return found.stream();
     }
 
@@ -37,7 +41,9 @@ public final class HealthProblems {
         var scheduled = view.state().policies().switchovers().entrySet().stream()
                 .filter(each -> hierarchy.members().contains(each.getKey()))
                 .map(each -> scheduled(view, each.getKey(), each.getValue()));
-        return Stream.concat(staying(view.state(), hierarchy).stream(), scheduled)
+        return Stream.of(
+                        staying(view.state(), hierarchy).stream(), planned(view.state(), hierarchy).stream(), scheduled)
+                .flatMap(each -> each)
                 .toList();
     }
 
@@ -94,6 +100,41 @@ public final class HealthProblems {
                                         state.placementOf(name).owner()),
                                 Message.of("ark switchover {} --to NODE", name))
                         .because(why));
+    }
+
+    /** A refusal is a warning while the cluster repeats the move, and if nobody was watching it. */
+    public static Optional<Problem> planned(ClusterState state, Hierarchy hierarchy) {
+        var name = hierarchy.name();
+        var placement = state.placementOf(name);
+        var move = placement.move();
+        if (move == null) {
+            return Optional.empty();
+        }
+        if (move.isPreparing() && move.retries() == 0) {
+            var what = Message.of("{} keeps running while its move to {} is prepared", name, move.to());
+            return Optional.of(note("preparing " + name, name, what).because(move.cause()));
+        }
+        var force = Message.of("to move it anyway: ark switchover {} --to {} --force", name, move.to());
+        var isWatched =
+                move.kind() == PlannedMove.Kind.SWITCHOVER || move.kind().isOfDrill();
+        return Optional.of(new Problem(
+                Kind.FINDING,
+                "refused move " + name,
+                isWatched ? Severity.INFO : Severity.WARNING,
+                name.value(),
+                Message.of("{} keeps running on {}, because its move was refused", name, placement.owner()),
+                Message.joined(List.copyOf(new LinkedHashSet<>(move.refusals().values()))),
+                move.kind().isRequest()
+                        ? Message.of(
+                                "fix that, then ark switchover {} --to {}; {}; to dismiss this: ark switchover {} --cancel",
+                                name,
+                                move.to(),
+                                force,
+                                name)
+                        : Message.of(
+                                "fix that, then wait for the next attempt, or ark resource clear {}; {}",
+                                name,
+                                force)));
     }
 
     private static Problem scheduled(ClusterView view, Tag tag, ScheduledSwitchover switchover) {

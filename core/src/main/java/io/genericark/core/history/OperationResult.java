@@ -8,6 +8,8 @@ public enum OperationResult {
     DONE,
     /** An operator asked for something else before it was done. */
     REPLACED,
+    /** A planned move was refused, cancelled or overtaken by a failure before it stopped anything. */
+    ABANDONED,
     /** It ended while this node did not follow the log. */
     UNKNOWN;
 

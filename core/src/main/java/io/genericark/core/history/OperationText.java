@@ -51,6 +51,7 @@ final class OperationText {
             case NOWHERE -> Message.of("not in service on any node");
             case DONE -> done(operation);
             case REPLACED -> Message.of("replaced by another request");
+            case ABANDONED -> Message.of("given up before anything was stopped");
             case UNKNOWN -> Message.of("this node does not know how it ended");
         };
     }

@@ -6,6 +6,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterState;
@@ -15,6 +16,8 @@ import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +48,24 @@ final class ServiceOperations {
     private static void derive(HistoryStep step, Hierarchy hierarchy) {
         var request = ServiceRequest.of(step.applied.submission().command(), hierarchy);
         var ongoing = step.unclaimed.claim(hierarchy);
+        if (request != null && request.callsOff(step.applied.before())) {
+            request = null;
+        }
         if (ongoing != null && request != null && request.isNew(step.applied.before())) {
             step.put(ongoing.plus(step.applied.changes()), OperationResult.REPLACED);
             ongoing = null;
         }
         var after = step.applied.after();
+        var before = step.applied.before().placementOf(hierarchy.key());
+        var now = after.placementOf(hierarchy.key());
+        if (ongoing != null && isAbandoned(before, now)) {
+            step.put(ongoing.plus(step.events(subjects(hierarchy, before, now))), OperationResult.ABANDONED);
+            ongoing = null;
+        }
         var reached = isAsWanted(after, hierarchy);
         if (ongoing == null && request == null && reached) {
             return;
         }
-        var before = step.applied.before().placementOf(hierarchy.key());
-        var now = after.placementOf(hierarchy.key());
         var operation = (ongoing == null
                         ? begun(step, hierarchy, request, before, now)
                         : continued(ongoing, before, now).plus(signs(step, before)))
@@ -65,8 +75,25 @@ final class ServiceOperations {
         step.put(reached ? endedAtHome(operation) : operation, reached ? OperationResult.DONE : result(now));
     }
 
+    /** Only the first attempts of a move are an operation: one that is refused for days would fill the history. */
+    private static Optional<PlannedMove> preparing(Placement placement) {
+        return placement.preparing().filter(move -> move.retries() == 0);
+    }
+
+    private static boolean isAbandoned(Placement before, Placement now) {
+        return preparing(before)
+                .filter(move -> now.phase() == Phase.PLACED && now.epoch() == before.epoch()
+                        ? preparing(now)
+                                .filter(next -> next.kind() == move.kind())
+                                .isEmpty()
+                        : now.phase() != Phase.RELEASING || !now.cause().equals(move.cause()))
+                .isPresent();
+    }
+
     static Operation placed(Operation operation, Hierarchy hierarchy, Placement now) {
-        var target = now.phase() == Phase.RELEASING ? now.next() : now.owner();
+        var target = now.phase() == Phase.RELEASING
+                ? now.next()
+                : preparing(now).map(PlannedMove::to).orElse(now.owner());
         return operation.of(hierarchy.members(), operation.route().to(target));
     }
 
@@ -82,7 +109,9 @@ final class ServiceOperations {
         return switch (placement.phase()) {
             case OUT -> !state.anyWanted(hierarchy);
             case PLACED, UNPROTECTED ->
-                owner != null && hierarchy.members().stream().allMatch(tag -> isAsWanted(state, tag, owner));
+                owner != null
+                        && preparing(placement).isEmpty()
+                        && hierarchy.members().stream().allMatch(tag -> isAsWanted(state, tag, owner));
             case RELEASING -> false;
         };
     }
@@ -120,7 +149,9 @@ final class ServiceOperations {
         var isHandover = kind == OperationKind.SWITCHOVER
                 && owner != null
                 && owner.health().sick()
-                && now.next() != null;
+                && preparing(now)
+                        .map(move -> move.kind() == PlannedMove.Kind.HANDOVER)
+                        .orElse(now.next() != null);
         if (isScheduled || isHandover) {
             return operation.askedBy(isScheduled ? "schedule" : "health check");
         }
@@ -164,6 +195,10 @@ final class ServiceOperations {
         var node = after.nodes().get(owner);
         if (node == null || !node.isCurrent(before.incarnation())) {
             return OperationKind.FAILOVER;
+        }
+        var planned = preparing(now).map(PlannedMove::kind);
+        if (planned.isPresent()) {
+            return planned.get() == PlannedMove.Kind.SWITCHBACK ? OperationKind.SWITCHBACK : OperationKind.SWITCHOVER;
         }
         if (now.phase() != Phase.RELEASING) {
             return now.epoch() == before.epoch() ? OperationKind.RECOVERY : OperationKind.FAILOVER;
@@ -224,7 +259,9 @@ final class ServiceOperations {
     private static Set<String> subjects(Hierarchy hierarchy, Placement before, Placement now) {
         var subjects = new TreeSet<String>();
         hierarchy.members().forEach(tag -> subjects.add(tag.value()));
-        if (before.phase() != now.phase() || before.epoch() != now.epoch()) {
+        if (before.phase() != now.phase()
+                || before.epoch() != now.epoch()
+                || (preparing(before).isEmpty() && preparing(now).isPresent())) {
             for (var node : new @Nullable NodeId[] {before.owner(), now.owner(), now.next()}) {
                 if (node != null) {
                     subjects.add(node.value());
@@ -258,6 +295,14 @@ final class ServiceOperations {
                 return new ServiceRequest(OperationKind.SWITCHOVER, switchover.tag(), switchover.to());
             }
             return null;
+        }
+
+        /** A switchover to the owner only cancels the one that is being prepared. */
+        boolean callsOff(ClusterState before) {
+            var placement = before.placementOf(tag);
+            return kind == OperationKind.SWITCHOVER
+                    && placement.preparing().isPresent()
+                    && Objects.equals(on, placement.owner());
         }
 
         /**

@@ -18,6 +18,8 @@ public final class BatchCommands {
                 || command instanceof Command.GiveUp
                 || command instanceof Command.Released
                 || command instanceof Command.ReleaseOver
+                || command instanceof Command.MovePrepared
+                || command instanceof Command.MoveTimeOver
                 || command instanceof Command.TryAgain
                 || command instanceof Command.Stable;
     }

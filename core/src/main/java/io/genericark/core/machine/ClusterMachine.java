@@ -25,6 +25,7 @@ import io.genericark.core.rules.OwnerCommands;
 import io.genericark.core.rules.PendingReleases;
 import io.genericark.core.rules.PlacementRetries;
 import io.genericark.core.rules.PlacementScheduler;
+import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.rules.PreflightCommands;
 import io.genericark.core.rules.RemovedStandbys;
 import io.genericark.core.rules.ReplicationCommands;
@@ -204,6 +205,8 @@ public final class ClusterMachine {
             case Command.ScheduleSwitchover c -> ScheduledSwitchovers.schedule(tx, c);
             case Command.CancelSwitchover c -> ScheduledSwitchovers.cancel(tx, c);
             case Command.SwitchoverDue c -> ScheduledSwitchovers.due(tx, c);
+            case Command.MovePrepared c -> PlannedMoves.prepared(tx, c);
+            case Command.MoveTimeOver c -> PlannedMoves.timeOver(tx, c);
             case Command.Restart c -> ServiceCommands.restart(tx, c);
             case Command.AnswerFailover c -> FailoverQuestions.answer(tx, c);
             case Command.ClearFailures c -> ServiceCommands.clearFailures(tx, c);

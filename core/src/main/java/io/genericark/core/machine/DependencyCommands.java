@@ -173,7 +173,7 @@ final class DependencyCommands {
         tx.placements = tx.placements.without(hierarchy.key());
         for (var half : List.of(c.parent(), c.child())) {
             var theirs = Hierarchies.of(tx.state(), half);
-            tx.placement(theirs, placement.with(placement.release().of(theirs)));
+            tx.placement(theirs, placement.with(placement.release().of(theirs)).planning(null));
         }
         tx.info(c.parent(), "{} no longer needs {}", c.parent(), c.child());
         AutomaticSwitchback.reconfigured(tx, c.parent());

@@ -242,7 +242,10 @@ public final class DrillChecks {
                         && !(excuses && isShutOut(state, Hierarchies.of(state, home.getKey()), home.getValue())))
                 .findFirst()
                 .map(home -> Hierarchies.of(state, home.getKey()).name())
-                .map(name -> Message.of("{} is not in service. Next: ark why {}", name, name));
+                .map(name -> state.placementOf(name)
+                        .preparing()
+                        .map(move -> Message.of("{} keeps running while its move to {} is prepared", name, move.to()))
+                        .orElse(Message.of("{} is not in service. Next: ark why {}", name, name)));
     }
 
     private static boolean isShutOut(ClusterState state, Hierarchy hierarchy, NodeId home) {
@@ -255,7 +258,16 @@ public final class DrillChecks {
         var owner = placement.owner();
         return owner != null
                 && placement.phase() == Phase.PLACED
+                && !isAboutToMove(state, tag)
                 && OwnerCommands.inService(state, Hierarchies.of(state, tag), owner);
+    }
+
+    /** True during the first step of a drill's move. The outage is still to come, so the step of the drill is not over. */
+    public static boolean isAboutToMove(ClusterState state, Tag tag) {
+        return state.placementOf(tag)
+                .preparing()
+                .filter(move -> move.kind().isOfDrill())
+                .isPresent();
     }
 
     /**

@@ -14,9 +14,11 @@ import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.drill.DrillStep;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.PlannedMove.Kind;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.OwnerCommands;
+import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
@@ -90,6 +92,10 @@ final class DrillProgress {
             }
         }
         run.homes().keySet().forEach(key -> noteFailures(state, key));
+        run.homes().keySet().forEach(key -> noteRefusal(state, key));
+        if (run.verdict() != DrillResult.PASSED && run.isIn(DrillCase.SWITCHOVER::equals) && hasNotLeft()) {
+            nextStep();
+        }
         if (run.stage() == DrillRun.Stage.WAITING) {
             if (state.isStopped() || DrillChecks.awaited(tx.state(), run).isEmpty()) {
                 beginStep(tx.state());
@@ -224,6 +230,39 @@ final class DrillProgress {
         });
     }
 
+    /** A move whose first step is refused fails the drill. */
+    private void noteRefusal(ClusterState state, Tag key) {
+        var now = state.placementOf(key).move();
+        tx.before
+                .placementOf(key)
+                .preparing()
+                .filter(move ->
+                        move.kind().isOfDrill() && now != null && now.refusals().containsKey(move.to()))
+                .ifPresent(move -> judge(
+                        DrillResult.FAILED,
+                        Message.of(
+                                "{} does not move to {}: {}",
+                                Hierarchies.of(state, key).name(),
+                                move.to(),
+                                Objects.requireNonNull(now).refusals().get(move.to()))));
+    }
+
+    private boolean hasNotLeft() {
+        var placement = tx.state().placementOf(tag);
+        return placement.move() != null && placement.epoch() == run.epoch();
+    }
+
+    /** The move of a case does not outlast its step. */
+    private void callOffMove() {
+        var state = tx.state();
+        if (state.placementOf(tag)
+                .preparing()
+                .filter(move -> move.kind() == Kind.DRILL)
+                .isPresent()) {
+            PlannedMoves.cancel(tx, Hierarchies.of(state, tag));
+        }
+    }
+
     /** A check that fails is what the step is about; a recover or a restore that fails is not. */
     private boolean isInjected(Tag key, NodeId node, Message why) {
         return run.isIn(DrillCase::failsResource)
@@ -270,13 +309,13 @@ final class DrillProgress {
                 .injecting(placement.incarnation(), placement.epoch()));
         tx.info(tag, "drill {} begins the step {} on {}", run.drill().id(), kind.word(), owner);
         if (kind == DrillCase.SWITCHOVER) {
-            move(tag, Objects.requireNonNull(run.plan().to()));
+            move(tag, Objects.requireNonNull(run.plan().to()), Kind.DRILL);
             keep(run.recovering());
         } else if (kind == DrillCase.RETURN) {
             if (givesBack) {
                 giveBack((_, _) -> true);
             } else {
-                displaced.forEach((key, home) -> move(Hierarchies.of(state, key).name(), home));
+                displaced.forEach((key, home) -> move(Hierarchies.of(state, key).name(), home, Kind.RETURN));
             }
             keep(run.recovering());
         }
@@ -292,7 +331,7 @@ final class DrillProgress {
             if (state.placementOf(key).phase() == Phase.OUT) {
                 DrillReturn.restore(tx, Hierarchies.of(state, key), home);
             } else {
-                move(Hierarchies.of(state, key).name(), home);
+                move(Hierarchies.of(state, key).name(), home, Kind.RETURN);
             }
         });
     }
@@ -302,11 +341,12 @@ final class DrillProgress {
     }
 
     /** A refusal must not undo the command that happens to be applied. */
-    private void move(Tag name, NodeId to) {
+    private void move(Tag name, NodeId to, Kind kind) {
         try {
             ServiceCommands.switchover(
                     tx,
                     new Command.Switchover(name, to, ""),
+                    kind,
                     Message.of("drill {}", run.drill().id()));
         } catch (RejectedException refused) {
             keep(run.with(run.drill().withLast(step -> step.noting(refused.refusal.message()))));
@@ -395,11 +435,15 @@ final class DrillProgress {
     }
 
     private void keep(DrillRun next) {
+        if (!next.isIn(DrillCase.SWITCHOVER::equals)) {
+            callOffMove();
+        }
         run = next;
         tx.drills = tx.drills.with(next);
     }
 
     private void end() {
+        callOffMove();
         forgetInjectedFailure();
         var away = DrillChecks.elsewhere(tx.state(), run)
                 .filter(where -> !run.why().concludesWith(where));

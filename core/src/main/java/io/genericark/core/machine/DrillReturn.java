@@ -7,6 +7,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.AutomaticSwitchback;
 import io.genericark.core.rules.Candidates;
@@ -41,7 +42,11 @@ final class DrillReturn {
         homes.entrySet().removeIf(home -> {
             var placement = state.placementOf(home.getKey());
             var isMoving = placement.phase() == Phase.RELEASING || placement.phase() == Phase.OUT;
-            return home.getValue().equals(isMoving ? placement.next() : placement.owner())
+            var returning = placement
+                    .preparing()
+                    .filter(move -> move.kind() == PlannedMove.Kind.RETURN)
+                    .map(PlannedMove::to);
+            return home.getValue().equals(isMoving ? placement.next() : returning.orElse(placement.owner()))
                     || (placement.phase() != Phase.PLACED && !state.has(Feature.DRILLS_GIVE_BACK));
         });
         return homes;

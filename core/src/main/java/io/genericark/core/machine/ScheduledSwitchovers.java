@@ -8,12 +8,14 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.placement.ScheduledSwitchover;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Handovers;
 import io.genericark.core.rules.Maintenance;
 import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.rules.ResourceCommands;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeRole;
@@ -55,8 +57,9 @@ final class ScheduledSwitchovers {
 
     static void cancel(ClusterTransaction tx, Command.CancelSwitchover c) {
         ResourceCommands.known(tx, c.tag());
-        var cancelled = forget(tx, Hierarchies.of(tx.state(), c.tag()), _ -> true);
-        if (cancelled.isEmpty()) {
+        var hierarchy = Hierarchies.of(tx.state(), c.tag());
+        var cancelled = forget(tx, hierarchy, _ -> true);
+        if (!PlannedMoves.cancel(tx, hierarchy) && cancelled.isEmpty()) {
             throw RejectedException.stale("no switchover of {} is scheduled", c.tag());
         }
         cancelled.forEach((tag, switchover) -> sayCancelled(tx, tag, switchover));
@@ -82,7 +85,11 @@ final class ScheduledSwitchovers {
             requireSafe(tx, c, due);
             var reason =
                     due.reason().isBlank() ? Message.of("scheduled for {}", due.time()) : Message.literal(due.reason());
-            ServiceCommands.switchover(tx, new Command.Switchover(c.tag(), due.to(), "", due.overlook()), reason);
+            ServiceCommands.switchover(
+                    tx,
+                    new Command.Switchover(c.tag(), due.to(), "", due.overlook()),
+                    PlannedMove.Kind.SCHEDULED,
+                    reason);
         } catch (RejectedException refused) { // a switchover is refused before it changes anything
             var why = refused.refusal.message();
             put(tx, c.tag(), due.failed(why));

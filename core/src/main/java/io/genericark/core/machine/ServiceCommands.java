@@ -8,6 +8,7 @@ import io.genericark.core.command.RejectedException;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.PlannedMove.Kind;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.AutomaticSwitchback;
@@ -19,6 +20,7 @@ import io.genericark.core.rules.Handovers;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.core.rules.Maintenance;
 import io.genericark.core.rules.Membership;
+import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.rules.ResourceCommands;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.Hierarchies;
@@ -75,16 +77,21 @@ final class ServiceCommands {
     }
 
     static void switchover(ClusterTransaction tx, Command.Switchover c) {
-        switchover(tx, c, Message.literal(c.reason()));
+        switchover(tx, c, Kind.SWITCHOVER, Message.literal(c.reason()));
     }
 
     /** @param reason in place of the command's, which is always the text of a user */
-    public static void switchover(ClusterTransaction tx, Command.Switchover c, Message reason) {
+    public static void switchover(ClusterTransaction tx, Command.Switchover c, Kind kind, Message reason) {
         ResourceCommands.known(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
-        requireCandidate(tx, hierarchy, c.to(), c.overlook());
         var placement = tx.placement(hierarchy);
+        var requested = placement.preparing().filter(move -> move.kind().isRequest());
+        if (requested.isPresent() && c.to().equals(placement.owner())) {
+            PlannedMoves.cancel(tx, hierarchy);
+            return;
+        }
+        requireCandidate(tx, hierarchy, c.to(), c.overlook());
         if (placement.phase() == Phase.OUT) {
             throw RejectedException.because(
                     "{} is not in service; start it there: ark restore {} --on {}", c.tag(), c.tag(), c.to());
@@ -101,13 +108,22 @@ final class ServiceCommands {
         var why = reason.text().isBlank()
                 ? Message.of("switchover to {} requested", c.to())
                 : Message.of(MessageCode.SWITCHOVER_REQUESTED, c.to(), reason);
-        tx.placement(hierarchy, placement.cleared(c.to()).releasing(c.to(), why, tx.atMillis));
-        AutomaticSwitchback.chosen(tx, hierarchy, c.to());
-        Handovers.chosen(tx, hierarchy, c.to());
+        var isPrepared = c.overlook() == KitOverride.NOTHING && PlannedMoves.applies(tx, hierarchy);
+        if (isPrepared
+                && requested
+                        .filter(move -> move.kind() == kind && move.to().equals(c.to()))
+                        .isPresent()) {
+            throw RejectedException.stale("{} keeps running while its move to {} is prepared", c.tag(), c.to());
+        }
+        if (!isPrepared) {
+            PlannedMoves.carryOut(tx, hierarchy, c.to(), why);
+        }
         ScheduledSwitchovers.forgetFailed(tx, hierarchy);
-        FailoverLimits.requested(tx, hierarchy);
         ReleaseConfirmations.asked(tx, hierarchy);
         tx.info(c.tag(), "{}: {}", c.tag(), why);
+        if (isPrepared) {
+            PlannedMoves.request(tx, hierarchy, kind, c.to(), why);
+        }
     }
 
     /** Its owner gets the hierarchy again after the release, unless it can no longer take it then. */
@@ -149,6 +165,7 @@ final class ServiceCommands {
         tx.asked.addAll(hierarchy.members());
         tx.placement(hierarchy, p -> askedAgain(p, Message.of("failures were cleared")));
         Handovers.forget(tx, hierarchy);
+        PlannedMoves.clear(tx, hierarchy);
         ReleaseConfirmations.asked(tx, hierarchy);
         tx.info(c.tag(), "failures of {} forgotten", c.tag());
     }

@@ -32,7 +32,7 @@ public record ActionResult(Outcome outcome, String reason, String warning) {
         INDETERMINATE,
         TIMED_OUT,
         CANCELLED,
-        /** The kit was not called, because it was not loaded in time. Nothing has changed, and the action is ordered again. */
+        /** The kit was not called, because it was not loaded in time. Nothing has changed, and a restore or remove is ordered again. */
         POSTPONED,
         /** The kit has no such action. */
         UNSUPPORTED

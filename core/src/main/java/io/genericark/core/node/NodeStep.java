@@ -57,6 +57,7 @@ public final class NodeStep {
     public final SortedMap<Tag, RetryPause> pauses;
     public final SortedMap<ReleaseProgress.Awaited, Long> releases;
     public final SortedMap<Countdown, Long> countdowns;
+    public final SortedMap<Tag, Preparation> preparations;
     public Timetable<String> asked;
     public UnprotectedState unprotected;
     public NodeView.Wish wish;
@@ -101,6 +102,7 @@ public final class NodeStep {
         pauses = new TreeMap<>(view.pauses());
         releases = new TreeMap<>(view.releases());
         countdowns = new TreeMap<>(view.countdowns());
+        preparations = new TreeMap<>(view.preparations());
         asked = view.asked();
         unprotected = view.unprotected();
         wish = view.wish();
@@ -133,6 +135,7 @@ public final class NodeStep {
                 pauses,
                 releases,
                 countdowns,
+                preparations,
                 asked,
                 unprotected,
                 wish,

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param releases when the time declared for each release of a lost owner is over; hierarchies that were split may share an
  *     epoch
  * @param countdowns when each decision that waits is due
+ * @param preparations the planned moves in which this node has a part, by the first member of their hierarchy
  * @param asked when each request was last sent, to pace repetition
  * @param unprotected what runs here without a lease
  * @param wish whether the operator wants this node to stop
@@ -68,6 +69,7 @@ public record NodeView(
         SortedMap<Tag, RetryPause> pauses,
         SortedMap<ReleaseProgress.Awaited, Long> releases,
         SortedMap<Countdown, Long> countdowns,
+        SortedMap<Tag, Preparation> preparations,
         Timetable<String> asked,
         UnprotectedState unprotected,
         Wish wish,
@@ -82,6 +84,7 @@ public record NodeView(
         pauses = Collections.unmodifiableSortedMap(new TreeMap<>(pauses));
         releases = Collections.unmodifiableSortedMap(new TreeMap<>(releases));
         countdowns = Collections.unmodifiableSortedMap(new TreeMap<>(countdowns));
+        preparations = Collections.unmodifiableSortedMap(new TreeMap<>(preparations));
         safeguards = Set.copyOf(safeguards);
     }
 
@@ -145,6 +148,7 @@ public record NodeView(
                 0,
                 now,
                 null,
+                new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),

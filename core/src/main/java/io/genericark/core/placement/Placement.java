@@ -7,6 +7,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.resource.Resource;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param release the progress of its release
  * @param declined nodes, by incarnation, that an operator has not chosen: {@code AutomaticSwitchback} does not return there
  * @param restoredWith the parameters that resources run with, where others are configured by now
+ * @param move the move that is being prepared, or was refused; null unless the phase is {@code PLACED}
  */
 public record Placement(
         Phase phase,
@@ -38,7 +40,8 @@ public record Placement(
         int retries,
         ReleaseProgress release,
         SortedMap<NodeId, Long> declined,
-        SortedMap<Tag, SortedMap<String, String>> restoredWith) {
+        SortedMap<Tag, SortedMap<String, String>> restoredWith,
+        @Nullable PlannedMove move) {
     private static final long FIRST_PAUSE_MILLIS = 10_000;
     private static final long LONGEST_PAUSE_MILLIS = 600_000;
 
@@ -54,7 +57,8 @@ public record Placement(
             0,
             ReleaseProgress.NONE,
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            null);
 
     public Placement {
         failedOn = Collections.unmodifiableSortedMap(new TreeMap<>(failedOn));
@@ -89,7 +93,8 @@ public record Placement(
                 retries,
                 release.next(),
                 declined,
-                new TreeMap<>());
+                new TreeMap<>(),
+                null);
     }
 
     public Placement releasing(@Nullable NodeId target, Message why, long atMillis) {
@@ -121,7 +126,8 @@ public record Placement(
                 retries,
                 release,
                 declined,
-                restoredWith);
+                restoredWith,
+                null);
     }
 
     public Placement out(Message why, long atMillis) {
@@ -137,7 +143,8 @@ public record Placement(
                 retries,
                 release.next(),
                 declined,
-                new TreeMap<>());
+                new TreeMap<>(),
+                null);
     }
 
     public Placement under(long newEpoch) {
@@ -221,7 +228,30 @@ public record Placement(
                 newRetries,
                 progress,
                 notChosen,
-                parameters);
+                parameters,
+                newEpoch == epoch ? move : null);
+    }
+
+    public Placement planning(@Nullable PlannedMove planned) {
+        return new Placement(
+                phase,
+                owner,
+                incarnation,
+                epoch,
+                next,
+                cause,
+                sinceMillis,
+                failedOn,
+                retries,
+                release,
+                declined,
+                restoredWith,
+                planned);
+    }
+
+    /** The move that nodes are preparing now. */
+    public Optional<PlannedMove> preparing() {
+        return Optional.ofNullable(move).filter(PlannedMove::isPreparing);
     }
 
     public boolean remembersFailures() {

@@ -6,7 +6,9 @@ public enum Action {
     REMOVE("remove"),
     QUICK_CHECK("quickCheck"),
     RECOVER("recover"),
-    DEEP_CHECK("deepCheck");
+    DEEP_CHECK("deepCheck"),
+    /** Runs next to the other actions, and says nothing about the state of the resource. */
+    PREPARE_MOVE("prepareMove");
 
     private final String word;
 

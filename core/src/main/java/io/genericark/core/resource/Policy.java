@@ -184,7 +184,7 @@ public record Policy(
     public long timeoutMillis(Action action) {
         return bounded(
                 switch (action) {
-                    case RESTORE, DEEP_CHECK -> restoreTimeoutMillis;
+                    case RESTORE, DEEP_CHECK, PREPARE_MOVE -> restoreTimeoutMillis;
                     case REMOVE -> removeTimeoutMillis;
                     case QUICK_CHECK -> checkTimeoutMillis;
                     case RECOVER -> recoverTimeoutMillis;

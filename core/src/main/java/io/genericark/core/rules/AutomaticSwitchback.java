@@ -13,6 +13,7 @@ import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -34,7 +35,7 @@ public final class AutomaticSwitchback {
     private AutomaticSwitchback() {}
 
     /** The node to move back to; empty when the hierarchy stays. */
-    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
         var root = tx.resources.get(hierarchy.name());
         if (root == null || root.policy().switchback() != Switchback.AUTOMATIC) {
             return Optional.empty();
@@ -43,6 +44,7 @@ public final class AutomaticSwitchback {
         var placement = tx.placement(hierarchy);
         var avoided = new TreeMap<>(placement.failedOn());
         placement.declined().keySet().forEach(n -> avoided.put(n, Message.of("not chosen by an operator")));
+        skipped.forEach(n -> avoided.put(n, Message.of("")));
         return PlacementScheduler.best(tx, hierarchy, placement.withFailures(avoided))
                 .filter(n -> tx.node(n).health().grade() == HealthVerdict.Grade.HEALTHY)
                 .filter(n -> isKnownToFit(tx, hierarchy, n))

@@ -2,6 +2,7 @@ package io.genericark.core.rules;
 
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
@@ -9,6 +10,7 @@ import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.DependencyGraph;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +149,45 @@ public final class ColocationConstraints {
                 .filter(other -> !owner.equals(state.placementOf(other).owner()))
                 .findFirst()
                 .map(other -> Message.of("it runs only beside {}, which is {} now", other, where(state, other))));
+    }
+
+    /**
+     * Visits the hierarchies that have to leave their nodes if this one moves, each after those that it depends on.
+     *
+     * @param newOwner gets the state so far, and says where the other hierarchy goes; empty if it stops
+     */
+    static void consequences(
+            ClusterState state,
+            Hierarchy hierarchy,
+            ClusterNode to,
+            BiFunction<ClusterState, Hierarchy, Optional<NodeId>> newOwner) {
+        if (state.policies().rules().colocations().isEmpty()) {
+            return;
+        }
+        var trial = new ClusterTransaction(state, state.index(), 0, Safeguard.ALL);
+        trial.placement(hierarchy, p -> p.placed(to.id(), to.incarnation(), p.epoch(), p.cause(), 0));
+        for (var other : inOrder(state)) {
+            var owner = trial.placement(other).owner();
+            if (owner != null
+                    && !other.key().equals(hierarchy.key())
+                    && reasonToLeave(state, other, owner).isEmpty()
+                    && reasonToLeave(trial.state(), other, owner).isPresent()) {
+                var next = newOwner.apply(trial.state(), other).map(trial::node);
+                trial.placement(
+                        other,
+                        p -> next.map(node -> p.placed(node.id(), node.incarnation(), p.epoch(), p.cause(), 0))
+                                .orElseGet(() -> p.out(p.cause(), 0)));
+            }
+        }
+    }
+
+    /** Whether the hierarchy runs only beside another one, which is still to run on this node. */
+    static boolean followsOnNode(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        var leaders = binding(state, hierarchy, Colocation::onlyWith);
+        return !leaders.isEmpty()
+                && leaders.stream()
+                        .map(state::placementOf)
+                        .allMatch(other -> other.phase() == Phase.PLACED && node.equals(other.owner()));
     }
 
     /** What runs on this node that the hierarchy avoids; empty when nothing does. */

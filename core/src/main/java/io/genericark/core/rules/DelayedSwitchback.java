@@ -3,8 +3,10 @@ package io.genericark.core.rules;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.resource.Hierarchy;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Lets an {@link AutomaticSwitchback} wait until the better node has been back and healthy for the time in its policy. It is healthy while
@@ -14,8 +16,8 @@ final class DelayedSwitchback {
     private DelayedSwitchback() {}
 
     /** The node to move back to now; empty when the hierarchy stays for the time being. */
-    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
-        var better = AutomaticSwitchback.target(tx, hierarchy, owner);
+    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
+        var better = AutomaticSwitchback.target(tx, hierarchy, owner, skipped);
         var delay = tx.policies.rules().failoverOf(hierarchy.name()).switchbackDelayMillis();
         return delay == 0
                 ? better
@@ -36,6 +38,12 @@ final class DelayedSwitchback {
     }
 
     private static boolean hasWaited(ClusterTransaction tx, Hierarchy hierarchy, NodeId node, long millis) {
+        var move = tx.placement(hierarchy).move();
+        if (move != null
+                && move.kind() == PlannedMove.Kind.SWITCHBACK
+                && move.to().equals(node)) {
+            return true;
+        }
         var stage = Countdowns.proceed(tx, hierarchy, node, tx.node(node).incarnation(), millis);
         if (stage == Countdowns.Stage.BEGUN) {
             var name = hierarchy.name();

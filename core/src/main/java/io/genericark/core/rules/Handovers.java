@@ -3,22 +3,21 @@ package io.genericark.core.rules;
 import io.genericark.core.Message;
 import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
-import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.SortedMaps;
+import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,38 +49,35 @@ public final class Handovers {
         tx.say(severity, c.node(), c.verdict().about(c.node()));
     }
 
-    /** The node to which the hierarchy is handed over now, which is remembered; empty when it stays. */
-    static Optional<NodeId> begin(ClusterTransaction tx, Hierarchy hierarchy, NodeId ownerId) {
-        var owner = tx.node(ownerId);
+    /** The nodes to which the hierarchy may be handed over now, the best one first. */
+    static List<NodeId> targets(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
         if (!owner.health().sick()) {
-            return Optional.empty();
+            return List.of();
         }
         var state = tx.state();
-        var others =
-                tx.nodes.keySet().stream().filter(id -> !id.equals(ownerId)).toList();
-        var target = others.stream()
-                .filter(id -> objection(state, hierarchy, owner, id) == null)
-                .min(Candidates.bestFirst(state, hierarchy));
-        target.ifPresent(to -> {
-            var tried = SortedMaps.with(
-                    owner.health().triedBy(hierarchy.key()), to, tx.node(to).incarnation());
-            tx.node(owner.with(owner.health().withTried(hierarchy.key(), tried)));
+        return tx.nodes.keySet().stream()
+                .filter(id -> !id.equals(owner.id()) && objection(state, hierarchy, owner, id) == null)
+                .sorted(Candidates.bestFirst(state, hierarchy))
+                .toList();
+    }
 
-            // automatic switchback must not move it on to a node that was skipped just now
-            var declined = new TreeMap<>(tx.placement(hierarchy).declined());
-            declined.remove(to);
-            others.stream()
-                    .filter(id ->
-                            AutomaticSwitchback.isStillThere(tx, id, tx.node(id).incarnation()))
-                    .filter(id -> doubt(state, hierarchy, tx.node(id)) != null
-                            || tx.node(id)
-                                    .isCurrent(owner.health()
-                                            .triedBy(hierarchy.key())
-                                            .getOrDefault(id, -1L)))
-                    .forEach(id -> declined.put(id, tx.node(id).incarnation()));
-            tx.placement(hierarchy, placement -> placement.declining(declined));
-        });
-        return target;
+    /** Remembers that the hierarchy is handed over to this node. */
+    static void begin(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner, NodeId to) {
+        var state = tx.state();
+        var tried = owner.health().triedBy(hierarchy.key());
+        tx.node(owner.with(owner.health()
+                .withTried(
+                        hierarchy.key(), SortedMaps.with(tried, to, tx.node(to).incarnation()))));
+        // automatic switchback must not move it on to a node that was skipped just now
+        var declined = new TreeMap<>(tx.placement(hierarchy).declined());
+        declined.remove(to);
+        tx.nodes.values().stream()
+                .filter(node -> !node.id().equals(owner.id()))
+                .filter(node -> AutomaticSwitchback.isStillThere(tx, node.id(), node.incarnation()))
+                .filter(node ->
+                        doubt(state, hierarchy, node) != null || node.isCurrent(tried.getOrDefault(node.id(), -1L)))
+                .forEach(node -> declined.put(node.id(), node.incarnation()));
+        tx.placement(hierarchy, placement -> placement.declining(declined));
     }
 
     /** An operator sends the hierarchy to this node, and knows how the node is now. */
@@ -110,7 +106,9 @@ public final class Handovers {
     public static Optional<Message> whyItStays(ClusterState state, Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
         var owner = placement.phase() == Phase.PLACED ? state.nodes().get(placement.owner()) : null;
-        if (owner == null || !owner.health().sick()) {
+        var move = placement.move();
+        var isPlanned = move != null && (move.isPreparing() || !move.kind().isRequest()); // it has a problem of its own
+        if (owner == null || !owner.health().sick() || isPlanned) {
             return Optional.empty();
         }
         if (Maintenance.includes(state, hierarchy, owner.id())) {
@@ -184,26 +182,16 @@ public final class Handovers {
 
     /** Colocations may make other hierarchies move, too. Each must be able to follow, and none may be pushed off the target. */
     private static @Nullable Message harmToOthers(ClusterState state, Hierarchy hierarchy, ClusterNode target) {
-        if (state.policies().rules().colocations().isEmpty()) {
-            return null;
-        }
-        var trial = new ClusterTransaction(state, state.index(), 0, Safeguard.ALL);
-        UnaryOperator<Placement> move = p -> p.placed(target.id(), target.incarnation(), p.epoch(), p.cause(), 0);
-        trial.placement(hierarchy, move);
-        for (var other : ColocationConstraints.inOrder(state)) {
-            var owner = trial.placement(other).owner();
-            if (owner == null
-                    || other.key().equals(hierarchy.key())
-                    || ColocationConstraints.reasonToLeave(state, other, owner).isPresent()
-                    || ColocationConstraints.reasonToLeave(trial.state(), other, owner)
-                            .isEmpty()) {
-                continue;
+        var harmed = new ArrayList<Tag>();
+        ColocationConstraints.consequences(state, hierarchy, target, (trial, other) -> {
+            var owner = Objects.requireNonNull(trial.placementOf(other.key()).owner());
+            if (Maintenance.includes(state, other, owner) || obstacle(trial, other, target) != null) {
+                harmed.add(other.name());
             }
-            if (Maintenance.includes(state, other, owner) || obstacle(trial.state(), other, target) != null) {
-                return Message.of("{} would have to stop because of its colocation", other.name());
-            }
-            trial.placement(other, move);
-        }
-        return null;
+            return Optional.of(target.id());
+        });
+        return harmed.isEmpty()
+                ? null
+                : Message.of("{} would have to stop because of its colocation", harmed.getFirst());
     }
 }

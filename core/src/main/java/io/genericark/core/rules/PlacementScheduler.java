@@ -8,6 +8,7 @@ import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.placement.PlannedMove.Kind;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.state.ClusterNode;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * RELEASING  current    waits for Released
  * </pre>
  *
+ * A hierarchy in service is released for a standby, a stop, a handover or a switchback only after the step of {@link PlannedMoves}.
  * What is in {@link Maintenance} stays with its owner: OUT waits for that node, and PLACED is not moved. {@link FailoverLimits} may keep
  * a hierarchy from some of the candidates. A hierarchy with a replicated resource is placed after its {@link Elections}.
  */
@@ -131,31 +134,82 @@ public final class PlacementScheduler {
             FailoverLimits.requested(tx, hierarchy);
             var keeper = owner.mode() == NodeMode.MAINTENANCE ? owner.id() : null;
             release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
-        } else if (owner.presence() == MembershipState.LEAVING) {
+        } else if (!PlannedMoves.settle(tx, hierarchy) && !moves(tx, hierarchy, owner)) {
+            PlannedMoves.forget(tx, hierarchy);
+        }
+    }
+
+    /** Whether there is a reason to move the hierarchy, which this acts on. */
+    private static boolean moves(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
+        if (owner.presence() == MembershipState.LEAVING) {
             stopWith(tx, hierarchy, owner.id());
-        } else if (owner.mode() == NodeMode.STANDBY) {
+            return true;
+        }
+        if (owner.mode() == NodeMode.STANDBY) {
             FailoverLimits.requested(tx, hierarchy);
-            release(tx, hierarchy, null, Message.of("{} is in standby", owner.id()));
-        } else if (!Maintenance.includes(tx, hierarchy, owner.id())
-                && !makesWay(tx, hierarchy, owner.id())
-                && !handsOver(tx, hierarchy, owner)) {
-            DelayedSwitchback.target(tx, hierarchy, owner.id())
-                    .ifPresent(n -> release(
-                            tx, hierarchy, n, Message.of("switchback to {}, which has the better priority", n)));
+            vacate(tx, hierarchy, owner.id(), Kind.STANDBY, Message.of("{} is in standby", owner.id()));
+            return true;
+        }
+        return !Maintenance.includes(tx, hierarchy, owner.id())
+                && (makesWay(tx, hierarchy, owner.id())
+                        || handsOver(tx, hierarchy, owner)
+                        || switchesBack(tx, hierarchy, owner.id()));
+    }
+
+    /** Unless a better node has refused, the release names no target: what is released together may have to be spread over several. */
+    private static void vacate(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Kind kind, Message why) {
+        if (!PlannedMoves.applies(tx, hierarchy)) {
+            release(tx, hierarchy, null, why);
+            return;
+        }
+        var avoided = new TreeMap<>(tx.placement(hierarchy).failedOn());
+        PlannedMoves.skipped(tx, hierarchy, kind).forEach(node -> avoided.put(node, why));
+        var target = best(tx, hierarchy, tx.placement(hierarchy).withFailures(avoided));
+        if (target.isPresent()) {
+            if (PlannedMoves.isConfirmed(tx, hierarchy, kind, target.get(), why)) {
+                var isBest = target.equals(best(tx, hierarchy, tx.placement(hierarchy)));
+                release(tx, hierarchy, isBest ? null : target.get(), why);
+            }
+        } else if (ColocationConstraints.followsOnNode(tx.state(), hierarchy, owner)) {
+            PlannedMoves.forget(tx, hierarchy);
+        } else if (kind == Kind.STOP || !PlannedMoves.isRefused(tx, hierarchy, kind)) {
+            release(tx, hierarchy, null, why);
         }
     }
 
     private static boolean handsOver(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
-        var target = Handovers.begin(tx, hierarchy, owner.id());
-        target.ifPresent(to -> release(
-                tx,
-                hierarchy,
-                to,
-                Message.of(
-                        "handover to {}, because {}",
-                        to,
-                        owner.health().verdict().about(owner.id()))));
-        return target.isPresent();
+        var targets = Handovers.targets(tx, hierarchy, owner);
+        var skipped = PlannedMoves.skipped(tx, hierarchy, Kind.HANDOVER);
+        var to = targets.stream()
+                .filter(node -> !skipped.contains(node))
+                .findFirst()
+                .orElse(null);
+        if (to == null) {
+            return !targets.isEmpty() && PlannedMoves.isRefused(tx, hierarchy, Kind.HANDOVER);
+        }
+        var why = Message.of(
+                "handover to {}, because {}", to, owner.health().verdict().about(owner.id()));
+        if (PlannedMoves.isConfirmed(tx, hierarchy, Kind.HANDOVER, to, why)) {
+            Handovers.begin(tx, hierarchy, owner, to);
+            release(tx, hierarchy, to, why);
+        }
+        return true;
+    }
+
+    private static boolean switchesBack(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        var skipped = PlannedMoves.skipped(tx, hierarchy, Kind.SWITCHBACK);
+        var to = DelayedSwitchback.target(tx, hierarchy, owner, skipped).orElse(null);
+        if (to == null) {
+            return AutomaticSwitchback.target(tx, hierarchy, owner, Set.of())
+                            .filter(skipped::contains)
+                            .isPresent()
+                    && PlannedMoves.isRefused(tx, hierarchy, Kind.SWITCHBACK);
+        }
+        var why = Message.of("switchback to {}, which has the better priority", to);
+        if (PlannedMoves.isConfirmed(tx, hierarchy, Kind.SWITCHBACK, to, why)) {
+            release(tx, hierarchy, to, why);
+        }
+        return true;
     }
 
     private static boolean makesWay(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
@@ -180,7 +234,7 @@ public final class PlacementScheduler {
             if (NodeChanges.isRemoving(tx, owner)) {
                 FailoverLimits.requested(tx, hierarchy);
             }
-            release(tx, hierarchy, null, why);
+            vacate(tx, hierarchy, owner, Kind.STOP, why);
         }
     }
 

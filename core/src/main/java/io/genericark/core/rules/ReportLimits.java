@@ -76,7 +76,9 @@ public final class ReportLimits {
         for (var blocked : placement.release().blocked().entrySet()) {
             release = release.blocked(blocked.getKey(), shortened(blocked.getValue(), most));
         }
+        var move = placement.move();
         return placement
+                .planning(move == null ? null : move.withTexts(text -> shortened(text, most)))
                 .because(shortened(placement.cause(), most))
                 .withFailures(each(placement.failedOn(), why -> shortened(why, most)))
                 .with(release);

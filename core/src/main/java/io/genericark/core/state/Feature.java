@@ -93,6 +93,8 @@ public enum Feature {
 
     /** Every replica refuses a command that exceeds a {@link Limit}, and shortens long reports. Before, only the submitting node refuses. */
     STATE_LIMITS(7),
+    /** A planned move stops nothing before its nodes have prepared it. */
+    PREPARED_MOVES(7),
     ;
 
     private final int level;

@@ -10,6 +10,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.health.ClusterProblems;
 import io.genericark.core.health.Problem;
+import io.genericark.core.kit.KitOverride;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.replication.Acknowledgers;
 import io.genericark.core.replication.Position;
@@ -75,7 +76,7 @@ class ReplicaReconcilerTest {
         accept(new Command.SetParameters(DB, port("2")));
         assertThat(run(DONE)).isEqualTo("Follow 1");
 
-        accept(new Command.Switchover(DB, B, ""));
+        accept(new Command.Switchover(DB, B, "", KitOverride.KITS));
         accept(new Command.Released(A, 1, epoch(), DB));
 
         assertThat(run(DONE)).isEqualTo("Unfollow 1");

@@ -3,6 +3,7 @@ package io.genericark.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.FormatLevels;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -426,8 +427,13 @@ class ElectionsTest {
         return result;
     }
 
+    /** The nodes confirm a planned move at once. */
     private void accept(Command command) {
         assertThat(apply(command).refusal()).isNull();
+        state.placementOf(DB).preparing().ifPresent(move -> {
+            var node = move.awaited().firstEntry();
+            accept(new Command.MovePrepared(node.getKey(), node.getValue(), DB, move.since(), Message.of("")));
+        });
     }
 
     private String refused(Command command) {

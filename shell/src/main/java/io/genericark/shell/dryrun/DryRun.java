@@ -87,6 +87,7 @@ public final class DryRun {
                 carryOut(hierarchy);
             }
         });
+        prepare(0);
         // a changed hierarchy may wait for one of the others
         untilSettled(hierarchy -> {
             var noted = steps.size();
@@ -130,7 +131,8 @@ public final class DryRun {
     /** The hierarchies that were moving already, and now arrive at another node. */
     private Set<Tag> redirected() {
         var moving = new HashSet<>(baseline.placements().keySet());
-        moving.removeIf(key -> baseline.placementOf(key).phase() != Phase.RELEASING);
+        moving.removeIf(key -> baseline.placementOf(key).phase() != Phase.RELEASING
+                && baseline.placementOf(key).preparing().isEmpty());
         if (!moving.isEmpty()) {
             var without = new DryRun(baseline, atMillis).finishMoves().state();
             var with = new DryRun(state, atMillis).finishMoves().state();
@@ -152,6 +154,7 @@ public final class DryRun {
      * makes it much cheaper than {@link #carryOut}.
      */
     public DryRun finishMoves() {
+        prepare(0);
         finishReleases();
         var change = state.reconfiguration().nodes();
         var removing = change == null ? null : change.removing();
@@ -230,7 +233,27 @@ public final class DryRun {
         state = applied.state();
         var events = new ArrayList<>(applied.events());
         events.addAll(elect());
+        events.addAll(prepare(startIndex));
+        refusal = null;
         return events;
+    }
+
+    /** Confirms the planned moves that have begun after this log index, and tries those again that pause. */
+    private List<ClusterEvent> prepare(long after) {
+        var reports = new ArrayList<Command>();
+        state.placements().forEach((key, placement) -> {
+            var move = placement.move();
+            var owner = placement.owner();
+            if (move != null && owner != null && move.since() > after) {
+                move.awaited()
+                        .forEach((node, incarnation) -> reports.add(
+                                new Command.MovePrepared(node, incarnation, key, move.since(), Message.of(""))));
+                if (move.isPaused()) {
+                    reports.add(new Command.MoveTimeOver(owner, placement.incarnation(), key, move.since()));
+                }
+            }
+        });
+        return reports.isEmpty() ? List.of() : apply(new Command.Batch(reports));
     }
 
     /** Answers the elections that have begun, and then lets the standbys follow their new primary. */

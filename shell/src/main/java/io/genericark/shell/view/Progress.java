@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.health.FencingProblems;
+import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.KitProblems;
 import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.health.ServiceProblems;
@@ -96,8 +97,27 @@ public sealed interface Progress {
             }
             case UNPROTECTED ->
                 new Failed(ServiceProblems.unprotected(snapshot.view(), name).message());
-            case PLACED -> placed(snapshot, tag, on, members);
+            case PLACED -> {
+                var move = placement.move();
+                var isAwaited = move != null
+                        && on != null
+                        && (on.equals(move.to()) || move.refusals().containsKey(on));
+                yield isAwaited ? planned(snapshot, Hierarchies.of(state, tag)) : placed(snapshot, tag, on, members);
+            }
         };
+    }
+
+    /** Of a hierarchy with a planned move. */
+    private static Progress planned(ClusterSnapshot snapshot, Hierarchy hierarchy) {
+        var name = hierarchy.name();
+        return snapshot.state()
+                .placementOf(name)
+                .preparing()
+                .<Progress>map(move ->
+                        new Going(Message.of("{} keeps running while its move to {} is prepared", name, move.to())))
+                .orElseGet(() -> new Failed(HealthProblems.planned(snapshot.state(), hierarchy)
+                        .orElseThrow()
+                        .message()));
     }
 
     /** Each reason once: the cause repeats that of the last failure. */
@@ -226,10 +246,24 @@ public sealed interface Progress {
     static Progress empty(ClusterSnapshot snapshot, NodeId node) {
         var left = Hierarchies.all(snapshot.state()).stream()
                 .filter(h -> node.equals(snapshot.state().placementOf(h.key()).owner()))
-                .map(Hierarchy::name)
                 .toList();
+        var placements =
+                left.stream().map(h -> snapshot.state().placementOf(h.key())).toList();
+        var refused = left.stream()
+                .filter(h -> snapshot.state().placementOf(h.key()).move() != null)
+                .map(h -> planned(snapshot, h))
+                .toList();
+        if (!refused.isEmpty()
+                && placements.stream()
+                        .allMatch(p ->
+                                p.phase() != Phase.RELEASING && p.preparing().isEmpty())) {
+            return all(refused);
+        }
         return left.isEmpty()
                 ? new Done(Message.of("no resources are left on {}", node))
-                : new Going(Message.of("{} still has {}", node, Names.of(left)));
+                : new Going(Message.of(
+                        "{} still has {}",
+                        node,
+                        Names.of(left.stream().map(Hierarchy::name).toList())));
     }
 }

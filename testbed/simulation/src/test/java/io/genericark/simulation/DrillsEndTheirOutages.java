@@ -74,6 +74,7 @@ final class DrillsEndTheirOutages implements Invariant {
         var owner = placement.owner();
         return run.homes().containsKey(hierarchy.key())
                 && placement.phase() == Phase.PLACED
+                && placement.preparing().isEmpty()
                 && owner != null
                 && !owner.equals(run.home())
                 && !placement.failedOn().containsKey(run.home())

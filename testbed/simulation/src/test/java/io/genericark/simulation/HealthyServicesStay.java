@@ -15,6 +15,7 @@ import io.genericark.core.resource.Switchback;
 import io.genericark.core.rules.ColocationConstraints;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import java.util.HashSet;
 import java.util.Objects;
@@ -67,13 +68,26 @@ final class HealthyServicesStay implements Invariant {
             case Command.Remove c
             when Hierarchies.withAncestors(before, c.tag()).contains(tag) -> true;
             case Command.Switchover c when members.contains(c.tag()) -> true;
+            case Command.SwitchoverDue c when members.contains(c.tag()) -> true;
             case Command.Restart c when members.contains(c.tag()) -> true;
             case Command.SetMode c when c.node().equals(owner.id) && c.mode() == NodeMode.STANDBY -> true;
             case Command.BeginLeave c when c.node().equals(owner.id) -> true;
             case Command.GiveUp c when members.contains(c.tag()) -> true; // judged when it was proposed
             case Command.Batch c -> c.commands().stream().anyMatch(each -> isAsked(each, before, after, tag, owner));
-            default -> isByPolicy(after, tag, owner.id);
+            default -> wasAsked(before, after, tag, owner.id) || isByPolicy(after, tag, owner.id);
         };
+    }
+
+    /** By an earlier command, whose move has been prepared since. */
+    private static boolean wasAsked(ClusterState before, ClusterState after, Tag tag, NodeId owner) {
+        var node = Objects.requireNonNull(before.nodes().get(owner));
+        return node.mode() == NodeMode.STANDBY
+                || node.presence() == MembershipState.LEAVING
+                || before.placementOf(tag)
+                        .preparing()
+                        .filter(move -> move.kind().isRequest()
+                                && move.to().equals(after.placementOf(tag).next()))
+                        .isPresent();
     }
 
     /** A drill moves its own service to the target of its plan, and any other one only back to where it was. */

@@ -22,7 +22,7 @@ final class HistoryFollowsTheState implements Invariant {
         var parts = OpenOperations.NONE;
         for (var index = 0; index < entries.size(); index++) {
             var before = world.log.at(index);
-            var result = WithoutSafeguards.apply(before, before.index() + 1, entries.get(index), world.safeguards);
+            var result = WithoutSafeguards.apply(before, before.index() + 1, entries.get(index), world.rules());
             var applied = new AppliedCommand(before, entries.get(index), result);
             whole = HistoryMachine.apply(whole, applied).open();
             if (index == missedUntil) {

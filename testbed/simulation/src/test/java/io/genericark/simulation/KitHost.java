@@ -37,7 +37,7 @@ final class KitHost {
     }
 
     boolean isBusyWith(Tag tag) {
-        return running.values().stream().anyMatch(o -> o.tag().equals(tag));
+        return running.values().stream().anyMatch(o -> o.tag().equals(tag) && o.action() != Action.PREPARE_MOVE);
     }
 
     /** Resources whose last restore did nothing and reported success, and of which no check has been inconclusive since. */
@@ -50,6 +50,11 @@ final class KitHost {
             return;
         }
         running.put(order.actionId(), order);
+        if (order.action() == Action.PREPARE_MOVE) {
+            var drawn = world.moves.answer(machine, order);
+            answer(order, drawn.nanos(), drawn.result());
+            return;
+        }
         var mayWait = order.action() == Action.RESTORE || order.action() == Action.REMOVE;
         if (world.loadsKitsSlowly && mayWait && !world.isCalm() && world.chance.happens(0.3)) {
             answer(
@@ -106,7 +111,7 @@ final class KitHost {
             return ActionResult.of(Outcome.FAILED, "no kit " + order.kit() + " here");
         }
         return switch (order.action()) {
-            case RESTORE, REMOVE -> ActionResult.OK;
+            case RESTORE, REMOVE, PREPARE_MOVE -> ActionResult.OK;
             case RECOVER -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no recover") : recovered(order);
             case QUICK_CHECK -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no quickCheck") : looked(order);
             case DEEP_CHECK -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no deepCheck") : ActionResult.OK;
@@ -140,6 +145,10 @@ final class KitHost {
     }
 
     private void finish(ActionOrder order, ActionResult planned) {
+        if (order.action() == Action.PREPARE_MOVE) { // whatever it says, it is no reason to stop anything
+            machine.deliverSoon(new NodeEvent.ActionFinished(order.actionId(), planned));
+            return;
+        }
         var seen = (order.action() == Action.QUICK_CHECK || order.action() == Action.DEEP_CHECK)
                         && (planned.outcome() == Outcome.OK || planned.outcome() == Outcome.DRIFTED)
                         && !machine.acting.works(order.tag())
@@ -187,7 +196,7 @@ final class KitHost {
                     machine.acting.end(order.tag());
                 }
             }
-            case QUICK_CHECK, DEEP_CHECK -> {}
+            case QUICK_CHECK, DEEP_CHECK, PREPARE_MOVE -> {}
         }
     }
 

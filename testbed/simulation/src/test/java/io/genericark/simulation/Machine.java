@@ -3,6 +3,7 @@ package io.genericark.simulation;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.NodeEvent;
+import io.genericark.core.resource.Action;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingMode;
@@ -274,7 +275,9 @@ final class Machine {
     }
 
     void start(ActionOrder order) {
-        world.invariants.forEach(i -> i.ordered(world, this, order));
+        if (order.action() != Action.PREPARE_MOVE) { // it has no epoch, and changes nothing
+            world.invariants.forEach(i -> i.ordered(world, this, order));
+        }
         kitHost.start(order);
     }
 

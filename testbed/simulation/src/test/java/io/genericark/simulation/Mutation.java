@@ -35,7 +35,9 @@ final class Mutation {
     static void run(Safeguard removed, long seed, Set<Safeguard> kept) {
         var copy = ForkWorld.SAFEGUARDS.get(removed);
         if (copy == null) {
-            world(removed, seed, kept, Trace.none()).run();
+            var world = world(removed, seed, kept, Trace.none());
+            world.preparesMoves = removed == Safeguard.PREPARE_BEFORE_MOVE;
+            world.run();
         } else {
             new ForkWorld(copy, seed, kept, Trace.none()).run();
         }
@@ -196,6 +198,7 @@ final class Mutation {
                 plan.small(3, plan.timing()).only(Map.of(ISOLATE, 4, PAUSE_NODE, 4, KILL_GUARD, 2), 800);
             case RELEASE_WHEN_TOLD ->
                 plan.small(3, Timing.DEFAULT).only(Map.of(), 1_000).pauses(4_000);
+            case PREPARE_BEFORE_MOVE -> plan.small(3, Timing.DEFAULT).only(Map.of(), 5_000);
             case HEALTH_RETURNS_SLOWLY ->
                 plan.small(2, Timing.DEFAULT).only(Map.of(), 5_000).troubled(0);
             case OPERATOR_BEFORE_SWITCHBACK -> plan.busy(Operator.Habit.SWITCHOVERS, 3_000, 0);

@@ -48,9 +48,9 @@ final class NarrowedPasses {
 
     CommandResult apply(ClusterState before, Submission submission) {
         var index = before.index() + 1;
-        var narrowed = WithoutSafeguards.apply(before, index, submission, world.safeguards);
+        var narrowed = WithoutSafeguards.apply(before, index, submission, world.rules());
         if (comparesEntries) {
-            var full = WithoutSafeguards.apply(before, index, submission, world.safeguards, Pass.FULL);
+            var full = WithoutSafeguards.apply(before, index, submission, world.rules(), Pass.FULL);
             requireEqual("the events of a log entry (see SchedulingScope)", narrowed.events(), full.events());
             requireEqual("the result of a log entry (see SchedulingScope)", narrowed, full);
             var applied = new AppliedCommand(before, submission, narrowed);

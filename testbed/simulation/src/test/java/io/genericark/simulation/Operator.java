@@ -34,6 +34,8 @@ final class Operator {
         TIMING_CHANGES
     }
 
+    boolean endsStandbys = true;
+
     private final World world;
 
     Operator(World world) {
@@ -263,7 +265,7 @@ final class Operator {
     void wantEverything() {
         var state = world.log.newest();
         state.nodes().values().stream()
-                .filter(n -> n.mode() != NodeMode.ONLINE)
+                .filter(n -> n.mode() != NodeMode.ONLINE && endsStandbys)
                 .forEach(n -> ask(new Command.SetMode(n.id(), NodeMode.ONLINE)));
         state.resources().values().stream()
                 .filter(r -> !r.wanted())

@@ -49,6 +49,12 @@ final class SettledCheck {
         if (!state.policies().countdowns().isEmpty()) {
             return "a decision waits: " + state.policies().countdowns();
         }
+        for (var placement : state.placements().values()) {
+            var move = placement.move();
+            if (move != null && (move.isPreparing() || move.isPaused())) {
+                return "a move is planned: " + move;
+            }
+        }
         for (var node : state.nodes().values()) {
             if (node.presence() != MembershipState.JOINED) {
                 return node.id() + " is " + node.presence();

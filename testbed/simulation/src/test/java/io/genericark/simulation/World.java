@@ -12,6 +12,7 @@ import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeRole;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -44,7 +45,7 @@ final class World {
     final NarrowedPasses passes;
     final List<Invariant> invariants = Invariants.all();
     private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
-    private final Operator operator;
+    final Operator operator;
     private final FaultInjector saboteur;
     private final KitEditor kitEditor;
     private final Maintainer maintainer;
@@ -60,6 +61,7 @@ final class World {
     final LastingSlowDisks slowDisks;
     private final LastingLoss lastingLoss;
     final HealthChanger health;
+    final MoveFaults moves;
     final Disturbances disturbances = new Disturbances(this);
     final SilentResource silent;
     final Overloads overloads;
@@ -112,6 +114,9 @@ final class World {
     /** Whether restores and removes are often postponed. */
     boolean loadsKitsSlowly;
 
+    /** Whether planned moves have their first step. The seeds of most mutations were found without it. */
+    boolean preparesMoves = true;
+
     World(Plan plan, Set<Safeguard> safeguards, Trace trace) {
         this(plan, StorePlan.of(plan.seed()), safeguards, trace);
     }
@@ -147,6 +152,7 @@ final class World {
         slowDisks = new LastingSlowDisks(this);
         lastingLoss = new LastingLoss(this);
         health = new HealthChanger(this);
+        moves = new MoveFaults(this);
         silent = new SilentResource(this);
         overloads = new Overloads(this);
         fencing = PowerSwitch.mode(plan.seed());
@@ -182,6 +188,7 @@ final class World {
         hungDisks.start();
         health.start();
         overloads.start();
+        moves.start();
         new ExitingProcesses(this).start();
         RepairRequests.schedule(this);
         FormatUpgrade.schedule(this);
@@ -206,6 +213,8 @@ final class World {
         }
         if (overloads.last) {
             LastingOverload.play(this);
+        } else if (PlannedMoveKeepsService.play(this)) {
+            return;
         } else if (isCombined()) {
             OkSurvivesAnyLoss.play(this);
         } else {
@@ -295,7 +304,7 @@ final class World {
     }
 
     private void settle() {
-        var latest = agenda.now() + SETTLE_NANOS + deferredPausesNanos();
+        var latest = agenda.now() + SETTLE_NANOS + deferredPausesNanos() + moves.pauseNanos();
         until(agenda.now() + log.newest().promisedTiming().promiseNanos()); // some nodes are about to suspect others
         while (agenda.now() < latest && !SettledCheck.is(this)) {
             startAll();
@@ -320,6 +329,16 @@ final class World {
             }
             machine.startNode();
         }
+    }
+
+    /** What the log is applied with. */
+    Set<Safeguard> rules() {
+        if (preparesMoves) {
+            return safeguards;
+        }
+        var rules = EnumSet.copyOf(safeguards);
+        rules.remove(Safeguard.PREPARE_BEFORE_MOVE);
+        return rules;
     }
 
     boolean isCombined() {

@@ -121,6 +121,10 @@ public final class DrillAgent {
         }
         var state = view.cluster();
         var tag = run.plan().tag();
+        if (!seen.wasDown && DrillChecks.isAboutToMove(state, tag)) {
+            seen.beganNanos = OptionalLong.of(now);
+            return seen;
+        }
         var isServed = DrillChecks.isServed(state, tag);
         seen.wasDown |= !isServed || state.placementOf(tag).epoch() != run.epoch();
         seen.servedNanos = isServed && run.stage() == DrillRun.Stage.RECOVERING

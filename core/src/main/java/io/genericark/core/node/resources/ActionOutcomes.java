@@ -67,6 +67,7 @@ public final class ActionOutcomes {
             case RESTORE -> restored(step, resource, local, result);
             case REMOVE -> ResourceRemoval.removed(step, resource, local, result);
             case QUICK_CHECK -> checked(step, resource, local, result);
+            case PREPARE_MOVE -> local;
             case DEEP_CHECK -> DeepChecks.checked(step, resource, local, result);
             case RECOVER ->
                 local.state() instanceof LocalState.In in
@@ -226,6 +227,7 @@ public final class ActionOutcomes {
                         ? local.attempted().with(new LocalState.Unsure(why))
                         : local.failed(Action.QUICK_CHECK, why);
             }
+            case PREPARE_MOVE -> local;
             case DEEP_CHECK -> DeepChecks.inconclusive(step, local, why);
             case RESTORE ->
                 again ? local.attempted().with(new LocalState.Unsure(why)) : local.failed(Action.RESTORE, why);

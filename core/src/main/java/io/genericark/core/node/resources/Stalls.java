@@ -71,7 +71,7 @@ public final class Stalls {
                                 : excused.idle();
                     case RESTORE -> excused.with(new LocalState.Unsure(why));
                     case RECOVER -> local.isIn() ? null : RecoveredService.interrupted(step, excused, why);
-                    case REMOVE, DEEP_CHECK -> null;
+                    case REMOVE, DEEP_CHECK, PREPARE_MOVE -> null;
                 };
     }
 

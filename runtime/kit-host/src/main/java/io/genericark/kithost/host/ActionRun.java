@@ -236,6 +236,9 @@ final class ActionRun implements HostContext {
 
     /** A failure before the kit is called has started nothing, so there is nothing to remove. */
     private KitCall.Answer beforeTheKit(KitCall.Answer answer) {
+        if (request.action() == KitAction.PREPARE_MOVE) {
+            return KitCall.Answer.of(Outcome.NOT_LOADED, answer.reason()); // no refusal by the kit
+        }
         boolean started = request.action() != KitAction.RESTORE || answer.outcome() == Outcome.CANCELLED;
         return started ? answer : KitCall.Answer.of(Outcome.NOT_STARTED, answer.reason());
     }

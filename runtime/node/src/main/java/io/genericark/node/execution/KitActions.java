@@ -16,6 +16,7 @@ final class KitActions {
             case QUICK_CHECK -> KitAction.QUICK_CHECK;
             case RECOVER -> KitAction.RECOVER;
             case DEEP_CHECK -> KitAction.DEEP_CHECK;
+            case PREPARE_MOVE -> KitAction.PREPARE_MOVE;
         };
     }
 

@@ -11,6 +11,7 @@ import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.kitclient.protocol.ClusterFacts;
@@ -35,7 +36,8 @@ final class KitFacts {
                 state.replicationOf(tag).isOn()
                         ? Optional.of(replication(settings, state, resource))
                         : Optional.empty(),
-                replica(settings.self(), state, resource));
+                replica(settings.self(), state, resource),
+                PlannedMoves.target(state, tag).map(NodeId::value));
     }
 
     /** Of several databases, the copy that is worst off. */

@@ -308,7 +308,7 @@ public final class KitHosts implements FencingAttempts.Host {
 
     private synchronized void report(ActionOrder order, ActionResult given) {
         var result = postponements.limit(order, given, Boottime.nanos());
-        if (result.outcome() == ActionResult.Outcome.POSTPONED) {
+        if (result.outcome() == ActionResult.Outcome.POSTPONED && order.action() != Action.PREPARE_MOVE) {
             LOG.warn("{}: {}; trying again", order.tag(), result.reason());
         }
         events.accept(new NodeEvent.ActionFinished(order.actionId(), result));

@@ -21,6 +21,9 @@ final class Postponements {
 
     /** Returns what the core is told about an order that has ended. */
     ActionResult limit(ActionOrder order, ActionResult result, long now) {
+        if (order.action() == Action.PREPARE_MOVE) {
+            return result;
+        }
         var before = series.remove(order.tag());
         if (result.outcome() != Outcome.POSTPONED) {
             return result;
@@ -38,6 +41,7 @@ final class Postponements {
 
     /** For an order that has not started, and is not repeated. */
     static ActionResult failure(ActionOrder order, String why) {
-        return ActionResult.of(order.action() == Action.RESTORE ? Outcome.NOT_STARTED : Outcome.TIMED_OUT, why);
+        var outcome = order.action() == Action.RESTORE ? Outcome.NOT_STARTED : Outcome.TIMED_OUT;
+        return ActionResult.of(order.action() == Action.PREPARE_MOVE ? Outcome.POSTPONED : outcome, why);
     }
 }

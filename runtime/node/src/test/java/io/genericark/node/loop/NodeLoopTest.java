@@ -170,6 +170,7 @@ class NodeLoopTest {
                             view.pauses(),
                             view.releases(),
                             view.countdowns(),
+                            view.preparations(),
                             view.asked(),
                             view.unprotected(),
                             view.wish(),

@@ -60,7 +60,7 @@ public sealed class SwitchoverCommand extends Subcommand implements Callable<Int
     @Option(
             names = "--force",
             description =
-                    "move it even if the node is sick, its kits are missing or differ there, or clients would lose its VIP")
+                    "move it without preparing, even if the node is sick, its kits are missing or differ there, or clients would lose its VIP")
     private boolean force;
 
     @Option(names = "--plan", description = "only show what would happen; exit code 10 if anything would change")
@@ -75,7 +75,7 @@ public sealed class SwitchoverCommand extends Subcommand implements Callable<Int
             description = "move it later: 02:00, 2027-01-31T02:00+09:00 or +30m; without an offset, in your time zone")
     private @Nullable String at;
 
-    @Option(names = "--cancel", description = "cancel the switchover that was scheduled with --at")
+    @Option(names = "--cancel", description = "cancel the switchover that is scheduled, or still being prepared")
     private boolean cancel;
 
     @Option(names = "--yes", description = "do not ask")

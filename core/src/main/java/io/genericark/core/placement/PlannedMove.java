@@ -1,0 +1,118 @@
+package io.genericark.core.placement;
+
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.SortedMaps;
+import io.genericark.core.Tag;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * A move of a hierarchy that still runs: nodes prepare it, or it was refused. See {@code PlannedMoves}.
+ *
+ * @param to the target, or the last one that was tried
+ * @param cause why the hierarchy is to move
+ * @param since the log index at which this attempt or this pause began, by which nodes name it
+ * @param neighbours the targets of other hierarchies that will move because of their colocation
+ * @param awaited the nodes that have yet to confirm, by incarnation; empty unless the stage is {@code PREPARING}
+ * @param refusals why it has not moved to each of these nodes
+ * @param skipped the incarnations among them that are not asked again before a pause is over
+ * @param retries the pauses so far
+ */
+public record PlannedMove(
+        Kind kind,
+        Stage stage,
+        NodeId to,
+        Message cause,
+        long since,
+        SortedMap<Tag, NodeId> neighbours,
+        SortedMap<NodeId, Long> awaited,
+        SortedMap<NodeId, Message> refusals,
+        SortedMap<NodeId, Long> skipped,
+        int retries) {
+
+    /** Who wants the move. */
+    public enum Kind {
+        SWITCHOVER,
+        SCHEDULED,
+        DRILL,
+        /** A drill gives the hierarchy back. */
+        RETURN,
+        SWITCHBACK,
+        STANDBY,
+        HANDOVER,
+        STOP;
+
+        /** It has one target and one attempt. The scheduler chooses the targets of the others, and repeats them. */
+        public boolean isRequest() {
+            return this == SWITCHOVER || this == SCHEDULED || isOfDrill();
+        }
+
+        public boolean isOfDrill() {
+            return this == DRILL || this == RETURN;
+        }
+
+        /** The owner is about to go down, or clients may not reach it. So it cannot refuse, and time is short. */
+        public boolean isUrgent() {
+            return this == HANDOVER || this == STOP || this == RETURN;
+        }
+    }
+
+    /** A move is confirmed when it is {@code PREPARING} and awaits no node. The same command then ends it. */
+    public enum Stage {
+        PREPARING,
+        REFUSED
+    }
+
+    public PlannedMove {
+        neighbours = Collections.unmodifiableSortedMap(new TreeMap<>(neighbours));
+        awaited = Collections.unmodifiableSortedMap(new TreeMap<>(awaited));
+        refusals = Collections.unmodifiableSortedMap(new TreeMap<>(refusals));
+        skipped = Collections.unmodifiableSortedMap(new TreeMap<>(skipped));
+    }
+
+    public boolean isPreparing() {
+        return stage == Stage.PREPARING;
+    }
+
+    /** It is tried again after {@link Placement#pauseMillis(int)}. */
+    public boolean isPaused() {
+        return stage == Stage.REFUSED && !kind.isRequest() && !skipped.isEmpty();
+    }
+
+    public PlannedMove withTexts(UnaryOperator<Message> change) {
+        var reasons = new TreeMap<>(refusals);
+        reasons.replaceAll((_, why) -> change.apply(why));
+        return new PlannedMove(
+                kind, stage, to, change.apply(cause), since, neighbours, awaited, reasons, skipped, retries);
+    }
+
+    public PlannedMove confirmedBy(NodeId node) {
+        var rest = SortedMaps.without(awaited, node);
+        return new PlannedMove(kind, stage, to, cause, since, neighbours, rest, refusals, skipped, retries);
+    }
+
+    /** @param incarnation of the target */
+    public PlannedMove refused(long incarnation, Message why, long index) {
+        return ended(
+                kind, index, SortedMaps.with(refusals, to, why), SortedMaps.with(skipped, to, incarnation), retries);
+    }
+
+    /** Every node may be asked again. */
+    public PlannedMove afterPause() {
+        return ended(kind, since, refusals, new TreeMap<>(), retries + 1);
+    }
+
+    /** No node prepares it at present, and it is wanted for this reason. */
+    public PlannedMove suspended(Kind wanted, long index) {
+        return ended(wanted, index, refusals, skipped, retries);
+    }
+
+    private PlannedMove ended(
+            Kind wanted, long index, SortedMap<NodeId, Message> reasons, SortedMap<NodeId, Long> nodes, int pauses) {
+        return new PlannedMove(
+                wanted, Stage.REFUSED, to, cause, index, new TreeMap<>(), new TreeMap<>(), reasons, nodes, pauses);
+    }
+}

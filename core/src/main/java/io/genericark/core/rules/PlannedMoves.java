@@ -1,0 +1,291 @@
+package io.genericark.core.rules;
+
+import io.genericark.core.Message;
+import io.genericark.core.MessageCode;
+import io.genericark.core.NodeId;
+import io.genericark.core.Safeguard;
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.PlannedMove;
+import io.genericark.core.placement.PlannedMove.Kind;
+import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
+import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first step of every planned move. The hierarchy stays in service until its owner and its target have run {@code prepareMove} and
+ * confirmed. A failure meanwhile is handled as at any other time, and ends the move.
+ *
+ * <pre>
+ *                                      a node refuses, is silent, or cannot take it any more
+ * switchover, scheduled move, drill    the move ends
+ * standby, handover, switchback        the next candidate; after the last one, a pause that doubles
+ * stop of the node                     the next candidate; after the last one, it is released anyway
+ * </pre>
+ *
+ * What does not work, or must leave because of its colocation, moves without this step.
+ */
+public final class PlannedMoves {
+    private PlannedMoves() {}
+
+    /** Whether a planned move of the hierarchy has a first step now. */
+    public static boolean applies(ClusterTransaction tx, Hierarchy hierarchy) {
+        var placement = tx.placement(hierarchy);
+        var owner = placement.owner();
+        if (!tx.has(Feature.PREPARED_MOVES)
+                || !tx.keeps(Safeguard.PREPARE_BEFORE_MOVE)
+                || owner == null
+                || placement.phase() != Phase.PLACED) {
+            return false;
+        }
+        var state = tx.state();
+        return state.anyWanted(hierarchy)
+                && OwnerCommands.inService(state, hierarchy, owner)
+                && ColocationConstraints.reasonToLeave(state, hierarchy, owner).isEmpty()
+                && hierarchy.members().stream()
+                        .noneMatch(tag -> state.statusOf(tag, owner)
+                                .remark()
+                                .is(MessageCode.SERVICE_SILENT, MessageCode.SILENT_SERVICE_STAYS));
+    }
+
+    /** Begins a requested move, in place of any other. */
+    public static void request(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message cause) {
+        tx.placement(hierarchy, p -> p.planning(null));
+        begin(tx, hierarchy, kind, to, cause);
+    }
+
+    /** The release for a request, with everything that follows from the choice of its target. */
+    public static void carryOut(ClusterTransaction tx, Hierarchy hierarchy, NodeId to, Message cause) {
+        tx.placement(hierarchy, p -> p.cleared(to).releasing(to, cause, tx.atMillis));
+        AutomaticSwitchback.chosen(tx, hierarchy, to);
+        Handovers.chosen(tx, hierarchy, to);
+        FailoverLimits.requested(tx, hierarchy);
+    }
+
+    /** Ends a requested move that has stopped nothing yet, or dismisses its refusal. False if there is none. */
+    public static boolean cancel(ClusterTransaction tx, Hierarchy hierarchy) {
+        var move = tx.placement(hierarchy).move();
+        if (move == null || !move.kind().isRequest()) {
+            return false;
+        }
+        tx.placement(hierarchy, p -> p.planning(null));
+        tx.info(hierarchy.name(), "the switchover of {} to {} is cancelled", hierarchy.name(), move.to());
+        return true;
+    }
+
+    /** Dismisses the refusal of a request, and ends the pause of any other move. */
+    public static void clear(ClusterTransaction tx, Hierarchy hierarchy) {
+        var move = tx.placement(hierarchy).move();
+        if (move != null && !move.isPreparing()) {
+            tx.placement(hierarchy, p -> p.planning(move.kind().isRequest() ? null : move.afterPause()));
+        }
+    }
+
+    public static void prepared(ClusterTransaction tx, Command.MovePrepared c) {
+        var hierarchy = current(tx, c.node(), c.incarnation(), c.tag(), c.since());
+        var move = Objects.requireNonNull(tx.placement(hierarchy).move());
+        if (!move.awaited().containsKey(c.node())) {
+            throw RejectedException.stale("{} has reported that already", c.node());
+        }
+        if (c.refusal().isEmpty()) {
+            tx.placement(hierarchy, p -> p.planning(move.confirmedBy(c.node())));
+        } else {
+            refuse(tx, hierarchy, move, c.refusal());
+        }
+    }
+
+    public static void timeOver(ClusterTransaction tx, Command.MoveTimeOver c) {
+        var hierarchy = current(tx, c.node(), c.incarnation(), c.tag(), c.since());
+        var move = Objects.requireNonNull(tx.placement(hierarchy).move());
+        var silent = move.kind().isUrgent() ? move.confirmedBy(c.node()) : move;
+        if (move.isPaused()) {
+            tx.placement(hierarchy, p -> p.planning(move.afterPause()));
+        } else if (move.awaited().isEmpty()) {
+            throw RejectedException.stale("{} does not wait for that time any more", c.tag());
+        } else if (silent.awaited().isEmpty()) {
+            tx.placement(hierarchy, p -> p.planning(silent));
+        } else {
+            refuse(
+                    tx,
+                    hierarchy,
+                    move,
+                    Message.of(
+                            "{} did not confirm in time",
+                            Message.words(silent.awaited().keySet())));
+        }
+    }
+
+    private static Hierarchy current(ClusterTransaction tx, NodeId node, long incarnation, Tag tag, long since) {
+        ResourceCommands.known(tx, tag);
+        Membership.current(tx, node, incarnation);
+        var hierarchy = Hierarchies.of(tx.before, tag);
+        var move = tx.placement(hierarchy).move();
+        if (move == null || move.since() != since) {
+            throw RejectedException.stale("{} does not wait for that time any more", tag);
+        }
+        return hierarchy;
+    }
+
+    /** Takes a requested move further. True while it keeps the scheduler from moving the hierarchy in another way. */
+    static boolean settle(ClusterTransaction tx, Hierarchy hierarchy) {
+        var move = tx.placement(hierarchy).preparing().orElse(null);
+        if (move == null) {
+            return false;
+        }
+        var obstacle = obstacle(tx, hierarchy, move);
+        if (obstacle != null && !move.kind().isRequest() && !isOnline(tx, move.to())) {
+            tx.placement(
+                    hierarchy,
+                    p -> p.planning(move.refusals().isEmpty() ? null : move.suspended(move.kind(), tx.index)));
+            return false;
+        }
+        if (obstacle != null) {
+            refuse(tx, hierarchy, move, obstacle);
+            return false;
+        }
+        if (move.kind().isRequest() && (move.awaited().isEmpty() || !applies(tx, hierarchy))) {
+            carryOut(tx, hierarchy, move.to(), move.cause());
+            AutomaticSwitchback.forgetReturned(tx); // the scheduler did that before this choice was made
+            tx.info(hierarchy.name(), "{} is being stopped: {}", hierarchy.name(), move.cause());
+        }
+        return move.kind().isRequest();
+    }
+
+    private static @Nullable Message obstacle(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove move) {
+        var state = tx.state();
+        return Optional.ofNullable(Candidates.inability(Fences.assumingFenced(state), hierarchy, move.to()))
+                .map(why -> Message.of("{} cannot take it: {}", move.to(), why))
+                .or(() -> move.awaited().entrySet().stream()
+                        .filter(node -> !state.isCurrent(node.getKey(), node.getValue()))
+                        .findFirst()
+                        .map(node -> Message.of("{} is gone", node.getKey())))
+                .orElse(null);
+    }
+
+    /** The nodes that the scheduler must not choose for a move of this kind now. */
+    static Set<NodeId> skipped(ClusterTransaction tx, Hierarchy hierarchy, Kind kind) {
+        var skipped = new TreeMap<NodeId, Long>();
+        continued(tx, hierarchy, kind).ifPresent(move -> skipped.putAll(move.skipped()));
+        skipped.entrySet().removeIf(node -> !tx.state().isCurrent(node.getKey(), node.getValue()));
+        return skipped.keySet();
+    }
+
+    /** A refusal also counts for the move that takes the place of the refused one at once. */
+    private static Optional<PlannedMove> continued(ClusterTransaction tx, Hierarchy hierarchy, Kind kind) {
+        return Optional.ofNullable(tx.placement(hierarchy).move())
+                .filter(move -> move.kind() == kind || (!move.isPreparing() && move.since() == tx.index));
+    }
+
+    /** The scheduler wants this move. True when the hierarchy may be released for it; otherwise it is being prepared. */
+    static boolean isConfirmed(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message cause) {
+        if (!applies(tx, hierarchy)) {
+            return true;
+        }
+        var move = tx.placement(hierarchy).preparing().filter(m -> m.kind() == kind && m.to().equals(to));
+        if (move.isEmpty()) {
+            begin(tx, hierarchy, kind, to, cause);
+        }
+        return move.filter(m -> m.awaited().isEmpty()).isPresent();
+    }
+
+    /** The scheduler has no target left for this move. True if that is because of a refusal, which is kept until the next attempt. */
+    static boolean isRefused(ClusterTransaction tx, Hierarchy hierarchy, Kind kind) {
+        var move = continued(tx, hierarchy, kind)
+                .filter(m ->
+                        applies(tx, hierarchy) && m.refusals().keySet().stream().anyMatch(id -> isOnline(tx, id)));
+        move.filter(m -> m.isPreparing() || m.kind() != kind)
+                .ifPresent(m -> tx.placement(hierarchy, p -> p.planning(m.suspended(kind, tx.index))));
+        return move.isPresent();
+    }
+
+    /** The scheduler wants no move any more. */
+    static void forget(ClusterTransaction tx, Hierarchy hierarchy) {
+        var move = tx.placement(hierarchy).move();
+        if (move != null && !move.kind().isRequest()) {
+            tx.placement(hierarchy, p -> p.planning(null));
+        }
+    }
+
+    /** A node that an operator has put aside has not failed. */
+    private static boolean isOnline(ClusterTransaction tx, NodeId id) {
+        var node = tx.nodes.get(id);
+        return node != null && node.mode() == NodeMode.ONLINE;
+    }
+
+    private static void begin(ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message cause) {
+        var earlier = continued(tx, hierarchy, kind);
+        var neighbours = neighbours(tx.state(), hierarchy, tx.node(to));
+        var nodes = new TreeSet<>(neighbours.values());
+        nodes.add(to);
+        Stream.concat(Stream.of(hierarchy.key()), neighbours.keySet().stream())
+                .forEach(key -> nodes.add(
+                        Objects.requireNonNull(tx.state().placementOf(key).owner())));
+        var awaited = new TreeMap<NodeId, Long>();
+        nodes.forEach(node -> awaited.put(node, tx.node(node).incarnation()));
+        var move = new PlannedMove(
+                kind,
+                PlannedMove.Stage.PREPARING,
+                to,
+                cause,
+                tx.index,
+                neighbours,
+                awaited,
+                earlier.map(PlannedMove::refusals).orElseGet(TreeMap::new),
+                earlier.map(PlannedMove::skipped).orElseGet(TreeMap::new),
+                earlier.map(PlannedMove::retries).orElse(0));
+        tx.placement(hierarchy, p -> p.planning(move));
+        if (move.retries() == 0) {
+            tx.info(hierarchy.name(), "{} keeps running while its move to {} is prepared", hierarchy.name(), to);
+        }
+    }
+
+    /** Where the running hierarchies go that this move pulls along or pushes away. */
+    private static SortedMap<Tag, NodeId> neighbours(ClusterState state, Hierarchy hierarchy, ClusterNode to) {
+        var targets = new TreeMap<Tag, NodeId>();
+        ColocationConstraints.consequences(state, hierarchy, to, (trial, other) -> {
+            var target = Candidates.best(trial, other, trial.placementOf(other.key()));
+            var placement = state.placementOf(other.key());
+            target.filter(_ -> placement.phase() == Phase.PLACED
+                            && state.isCurrent(Objects.requireNonNull(placement.owner()), placement.incarnation()))
+                    .ifPresent(node -> targets.put(other.key(), node));
+            return target;
+        });
+        return targets;
+    }
+
+    /** A reason that has not changed since the last attempt is not announced again. */
+    private static void refuse(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove move, Message why) {
+        var target = tx.nodes.get(move.to());
+        tx.placement(
+                hierarchy, p -> p.planning(move.refused(target == null ? 0 : target.incarnation(), why, tx.index)));
+        if (!why.equals(move.refusals().get(move.to()))) {
+            tx.warning(hierarchy.name(), "{} does not move to {}: {}", hierarchy.name(), move.to(), why);
+        }
+    }
+
+    /** The node for which the resource is being prepared: by the move of its own hierarchy, or by that of a neighbour. */
+    public static Optional<NodeId> target(ClusterState state, Tag tag) {
+        var own = state.placementOf(tag).preparing().map(PlannedMove::to);
+        if (own.isPresent() || state.policies().rules().colocations().isEmpty()) {
+            return own;
+        }
+        var key = Hierarchies.of(state, tag).key();
+        return state.placements().values().stream()
+                .flatMap(placement -> placement.preparing().stream())
+                .flatMap(move -> Stream.ofNullable(move.neighbours().get(key)))
+                .findFirst();
+    }
+}
