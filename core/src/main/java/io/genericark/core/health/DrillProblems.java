@@ -2,13 +2,9 @@ package io.genericark.core.health;
 
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
-import io.genericark.core.Tag;
 import io.genericark.core.drill.DrillPlan;
-import io.genericark.core.drill.DrillRun;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.Hierarchies;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Drills in the status, and the problems that keep a drill from running. */
@@ -45,22 +41,7 @@ public final class DrillProblems {
      * problem differs from version to version.
      */
     public static Optional<Message> degradation(ClusterState state, DrillPlan.NodeWarnings warnings) {
-        return worst(state, warnings, _ -> true);
-    }
-
-    /** The worst problem of the services that are about to return, such as a copy that has yet to catch up. */
-    public static Optional<Message> beforeReturn(ClusterState state, DrillRun run) {
-        var subjects = run.homes().keySet().stream()
-                .flatMap(key -> Hierarchies.of(state, key).members().stream())
-                .map(Tag::value)
-                .toList();
-        return worst(state, DrillPlan.NodeWarnings.IGNORE, problem -> subjects.contains(problem.subject()));
-    }
-
-    private static Optional<Message> worst(
-            ClusterState state, DrillPlan.NodeWarnings warnings, Predicate<Problem> counts) {
         return ClusterProblems.of(state).stream()
-                .filter(counts)
                 .filter(problem -> !problem.key().startsWith(KEY))
                 .filter(problem -> warnings == DrillPlan.NodeWarnings.REFUSE || !isNodeWarning(state, problem))
                 .findFirst()

@@ -132,7 +132,7 @@ public final class PlacementScheduler {
             release(tx, hierarchy, null, Message.of("removed on request"));
         } else if (tx.reconfiguration.stopped()) {
             FailoverLimits.requested(tx, hierarchy);
-            var keeper = owner.mode() == NodeMode.MAINTENANCE ? owner.id() : null;
+            var keeper = Maintenance.includes(tx, hierarchy, owner.id()) ? owner.id() : null;
             release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
         } else if (!PlannedMoves.settle(tx, hierarchy) && !moves(tx, hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);

@@ -1,5 +1,7 @@
 package io.genericark.simulation;
 
+import io.genericark.core.health.DrillProblems;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -31,7 +33,7 @@ import java.util.function.BooleanSupplier;
 final class DrillsEndTheirOutages implements Invariant {
     private static final long STREAM = 0x61667465;
     private static final Tag NEIGHBOUR = new Tag("neighbour");
-    private static final long TIMEOUT_MILLIS = 30_000;
+    private static final long TIMEOUT_MILLIS = 15_000;
     private static final long PATIENCE_NANOS = 400 * World.SECOND;
 
     private final World world;
@@ -87,31 +89,42 @@ final class DrillsEndTheirOutages implements Invariant {
 
     /** A drill without other faults: with a new neighbour, and with commands that are about something else. */
     void play() {
+        if (world.silent.exists()) {
+            return;
+        }
+        Hierarchies.withPlacement(world.log.newest(), Placement::remembersFailures)
+                .forEach(each -> world.submit(new Command.ClearFailures(each.key())));
+        await("the cluster has not settled again", () -> SettledCheck.is(world));
         var settled = world.log.newest();
         var served = settled.resources().keySet().stream()
                 .filter(tag -> DrillChecks.isServed(settled, tag))
                 .toList();
-        if (!settled.has(Feature.DRILLS_GIVE_BACK) || served.isEmpty() || world.silent.exists()) {
+        if (!settled.has(Feature.DRILLS_GIVE_BACK) || served.isEmpty()) {
             return;
         }
         var tag = chance.pick(served);
-        var kind = chance.happens(0.5) ? DrillCase.SWITCHOVER : chance.pick(Driller.CASES);
-        var plan = DrillPlan.of(tag, List.of(kind), TIMEOUT_MILLIS);
-        if (DrillChecks.obstacle(settled, plan).isPresent()) {
+        var drawn = DrillPlan.of(tag, List.of(chance.pick(Driller.CASES)), TIMEOUT_MILLIS);
+        var switchover = DrillPlan.of(tag, List.of(DrillCase.SWITCHOVER), TIMEOUT_MILLIS);
+        if (DrillChecks.obstacle(settled, switchover).isPresent()) {
             return;
         }
-        var target = DrillChecks.resolved(settled, DrillPlan.of(tag, List.of(DrillCase.SWITCHOVER), TIMEOUT_MILLIS));
-        addNeighbour(settled, tag, Objects.requireNonNull(target.to()));
+        addNeighbour(settled, tag, Objects.requireNonNull(DrillChecks.resolved(settled, switchover).to()));
         await("the neighbour has not started", () -> SettledCheck.is(world));
 
         var working = world.log.newest().resources().keySet().stream()
                 .filter(this::works)
                 .toList();
+        var isDegraded = DrillProblems.degradation(world.log.newest(), drawn.warnings()).isPresent();
+        var plan = !isDegraded && chance.happens(0.6) && DrillChecks.obstacle(world.log.newest(), drawn).isEmpty() ? drawn : switchover;
         world.trace.add(world.agenda.now(), "*", () -> "one more drill: " + plan);
         world.submit(new Command.StartDrill(plan, world.log.newest().drills().lastId()));
         var id = world.log.newest().drills().lastId();
         if (world.log.newest().drills().running() == null) {
             return;
+        }
+        if (isDegraded) { // as if the nodes had been ready before: the observer misses the beginning, and the drill fails
+            settled.nodes().values().forEach(node ->
+                    world.submit(new Command.DrillReady(node.id(), node.incarnation(), id, "simulated")));
         }
         for (var command : List.of(
                 new Command.SetSite(chance.pick(List.copyOf(settled.nodes().keySet())), "kyoto"),

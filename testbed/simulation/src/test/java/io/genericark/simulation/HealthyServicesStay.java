@@ -74,7 +74,7 @@ final class HealthyServicesStay implements Invariant {
             case Command.BeginLeave c when c.node().equals(owner.id) -> true;
             case Command.GiveUp c when members.contains(c.tag()) -> true; // judged when it was proposed
             case Command.Batch c -> c.commands().stream().anyMatch(each -> isAsked(each, before, after, tag, owner));
-            default -> wasAsked(before, after, tag, owner.id) || isByPolicy(after, tag, owner.id);
+            default -> after.isStopped() || wasAsked(before, after, tag, owner.id) || isByPolicy(after, tag, owner.id);
         };
     }
 

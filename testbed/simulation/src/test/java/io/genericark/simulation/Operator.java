@@ -264,6 +264,9 @@ final class Operator {
     /** At the end, asks for everything to be in service, repeatedly. What failed on every node is left to the cluster's own retries. */
     void wantEverything() {
         var state = world.log.newest();
+        if (state.isStopped()) {
+            ask(new Command.StartCluster());
+        }
         state.nodes().values().stream()
                 .filter(n -> n.mode() != NodeMode.ONLINE && endsStandbys)
                 .forEach(n -> ask(new Command.SetMode(n.id(), NodeMode.ONLINE)));

@@ -43,6 +43,9 @@ final class SettledCheck {
         if (state.reconfiguration().nodes() != null) {
             return "a change of nodes is not finished: " + state.reconfiguration();
         }
+        if (state.isStopped()) {
+            return "the cluster is stopped";
+        }
         if (state.drills().open().findAny().isPresent()) {
             return "a drill runs or is scheduled: " + state.drills();
         }

@@ -192,6 +192,7 @@ final class World {
         new ExitingProcesses(this).start();
         RepairRequests.schedule(this);
         FormatUpgrade.schedule(this);
+        ClusterStopper.schedule(this, operator);
         if (replicated && database == null) {
             new ReplicatedDisk(this).start();
         }

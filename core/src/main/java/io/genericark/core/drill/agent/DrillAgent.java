@@ -221,18 +221,16 @@ public final class DrillAgent {
                 && degradation(state, run).isEmpty();
     }
 
-    /** A return after a failure, or during an outage, waits for no problem to end. */
+    /** A return after a failure, or during an outage, does not even wait for the store. */
     private static boolean isUrgent(ClusterState state, DrillRun run) {
         return run.step() == DrillCase.RETURN
                 && (run.verdict() != DrillResult.PASSED || !DrillChecks.isServed(state, run));
     }
 
+    /** A problem may be what the return will end. */
     private static Optional<Message> degradation(ClusterState state, DrillRun run) {
-        if (isUrgent(state, run)) {
-            return Optional.empty();
-        }
         return run.step() == DrillCase.RETURN
-                ? DrillProblems.beforeReturn(state, run)
+ ? Optional.empty()
                 : DrillProblems.degradation(state, DrillPlan.NodeWarnings.IGNORE);
     }
 
