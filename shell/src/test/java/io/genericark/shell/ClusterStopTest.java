@@ -49,6 +49,8 @@ class ClusterStopTest extends WithWebService {
         ok("resource stop web --yes");
         assertThat(ark("cluster apply --yes --delete " + export).err()).endsWith("Next: ark cluster start\n");
         var added = new NodeId("node-d");
+        var version = cluster.state().votersVersion();
+        List.of(A, B).forEach(node -> cluster.submit(new Command.ConfirmVoters(node, 1, version)));
         List.of(new Command.AddVoter(added, NodeRole.VOTER), new Command.Join(added, 1))
                 .forEach(cluster::submit);
         assertThat(cluster.state().isCurrent(added, 1)).isTrue();

@@ -1,7 +1,5 @@
 package io.genericark.simulation;
 
-import io.genericark.core.health.DrillProblems;
-import io.genericark.core.placement.Placement;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -9,9 +7,11 @@ import io.genericark.core.drill.DrillCase;
 import io.genericark.core.drill.DrillPlan;
 import io.genericark.core.drill.DrillResult;
 import io.genericark.core.drill.DrillRun;
+import io.genericark.core.health.DrillProblems;
 import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.Candidates;
 import io.genericark.core.rules.ColocationConstraints;
@@ -108,23 +108,34 @@ final class DrillsEndTheirOutages implements Invariant {
         if (DrillChecks.obstacle(settled, switchover).isPresent()) {
             return;
         }
-        addNeighbour(settled, tag, Objects.requireNonNull(DrillChecks.resolved(settled, switchover).to()));
+        addNeighbour(
+                settled,
+                tag,
+                Objects.requireNonNull(DrillChecks.resolved(settled, switchover).to()));
         await("the neighbour has not started", () -> SettledCheck.is(world));
 
         var working = world.log.newest().resources().keySet().stream()
                 .filter(this::works)
                 .toList();
-        var isDegraded = DrillProblems.degradation(world.log.newest(), drawn.warnings()).isPresent();
-        var plan = !isDegraded && chance.happens(0.6) && DrillChecks.obstacle(world.log.newest(), drawn).isEmpty() ? drawn : switchover;
+        var isDegraded =
+                DrillProblems.degradation(world.log.newest(), drawn.warnings()).isPresent();
+        var plan = !isDegraded
+                        && chance.happens(0.6)
+                        && DrillChecks.obstacle(world.log.newest(), drawn).isEmpty()
+                ? drawn
+                : switchover;
         world.trace.add(world.agenda.now(), "*", () -> "one more drill: " + plan);
         world.submit(new Command.StartDrill(plan, world.log.newest().drills().lastId()));
         var id = world.log.newest().drills().lastId();
         if (world.log.newest().drills().running() == null) {
             return;
         }
-        if (isDegraded) { // as if the nodes had been ready before: the observer misses the beginning, and the drill fails
-            settled.nodes().values().forEach(node ->
-                    world.submit(new Command.DrillReady(node.id(), node.incarnation(), id, "simulated")));
+        if (isDegraded) { // as if the nodes had been ready before: the observer misses the beginning, and the drill
+            // fails
+            settled.nodes()
+                    .values()
+                    .forEach(node ->
+                            world.submit(new Command.DrillReady(node.id(), node.incarnation(), id, "simulated")));
         }
         for (var command : List.of(
                 new Command.SetSite(chance.pick(List.copyOf(settled.nodes().keySet())), "kyoto"),

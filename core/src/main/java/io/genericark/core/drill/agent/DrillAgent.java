@@ -230,7 +230,7 @@ public final class DrillAgent {
     /** A problem may be what the return will end. */
     private static Optional<Message> degradation(ClusterState state, DrillRun run) {
         return run.step() == DrillCase.RETURN
- ? Optional.empty()
+                ? Optional.empty()
                 : DrillProblems.degradation(state, DrillPlan.NodeWarnings.IGNORE);
     }
 
