@@ -62,7 +62,7 @@ class MutationTest {
             Map.entry(Safeguard.OWNER_BY_INCARNATION, 1L),
             Map.entry(Safeguard.WORD_NAMES_EPOCH, 4L),
             Map.entry(Safeguard.RELEASE_BEFORE_MOVE, 4L),
-            Map.entry(Safeguard.PREPARE_BEFORE_MOVE, 0L),
+            Map.entry(Safeguard.PREPARE_BEFORE_MOVE, 5L),
             Map.entry(Safeguard.REMOVED_BEFORE_OUT, 8L),
             Map.entry(Safeguard.POSTPONED_REMOVE_IS_REPEATED, 0L),
             Map.entry(Safeguard.LOST_DISK_DOES_NOT_VOTE, 11L),
