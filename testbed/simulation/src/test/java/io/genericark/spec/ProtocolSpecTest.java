@@ -104,8 +104,9 @@ class ProtocolSpecTest {
             new Model("store-copied", "of two nodes with a store each, at most one acts once they are in contact");
     private static final Model CLONE = new Model("clone", "at most one machine acts while a node has a clone");
 
-    static final List<Model> SMALL = List.of(SUSPICION, VOTERS, STORE, STORE_RESTORED, STORE_COPIED, CLONE);
-    static final List<Model> LARGE = List.of(VOTER_CRASH, OWNER_CRASH, STORE_RESTARTS, STORE_BOTH, STORE_FENCE);
+    static final List<Model> MAIN = List.of(SUSPICION, STORE_RESTORED);
+    static final List<Model> OTHERS = List.of(
+            VOTER_CRASH, OWNER_CRASH, VOTERS, STORE, STORE_RESTARTS, STORE_BOTH, STORE_FENCE, STORE_COPIED, CLONE);
 
     static final List<Removal> REMOVALS = List.of(
             new Removal(SUSPICION, "leaseFromSend", "a lease counts from sending the heartbeat"),
@@ -150,15 +151,15 @@ class ProtocolSpecTest {
             new Removal(CLONE, "movedNodeWaits", "a node at another address waits until a peer reaches it"));
 
     @ParameterizedTest(name = "{0}")
-    @FieldSource("SMALL")
+    @FieldSource("MAIN")
     void holdsInEveryReachableState(Model model, @TempDir Path work) throws Exception {
         assertHolds(model, work);
     }
 
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @FieldSource("LARGE")
-    void holdsInEveryReachableStateOfLargerModels(Model model, @TempDir Path work) throws Exception {
+    @FieldSource("OTHERS")
+    void holdsInEveryReachableStateOfTheOtherModels(Model model, @TempDir Path work) throws Exception {
         assertHolds(model, work);
     }
 
@@ -186,7 +187,7 @@ class ProtocolSpecTest {
     @Test
     void everyGuardOfTheModelsIsRemovedOnce() throws IOException {
         Set<String> named = new TreeSet<>();
-        for (Model model : Stream.concat(SMALL.stream(), LARGE.stream()).toList()) {
+        for (Model model : Stream.concat(MAIN.stream(), OTHERS.stream()).toList()) {
             named.addAll(guards(model.configuration()));
         }
 
