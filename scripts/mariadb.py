@@ -12,6 +12,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_mariadb/divergence.py      what a replica has logged by itself
   ark_mariadb/replica.py         following the primary
   ark_mariadb/primary.py         promotion, checks and shutdown
+  ark_mariadb/move.py          the refusals before a planned move
   ark_mariadb/members.py       the member resources of 0.2.0
 """
 
@@ -117,6 +118,13 @@ def data_check(ctx: Context) -> list[Copy]:
 
 def preflight(ctx: Context) -> list[Finding]:
     return of(ctx).preflight()
+
+
+def prepare_move(ctx: Context) -> None:
+    if ctx.replication:
+        from ark_mariadb.move import Move
+        move = Move(ctx, ctx.replication)
+        (move.prepare_owner if ctx.move and ctx.move.side == 'owner' else move.prepare_target)()
 
 
 def follow(ctx: Context) -> None:

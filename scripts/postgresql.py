@@ -9,9 +9,10 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/replicated.py    the policy replication: the position of a copy
   ark_postgresql/standby.py         following the primary
   ark_postgresql/primary.py         promotion, checks and shutdown
+  ark_postgresql/move.py          the checkpoint and the refusals before a planned move
   ark_postgresql/history.py         timelines and their terms
   ark_postgresql/slots.py           replication slots
-  ark_postgresql/members.py       the member resources of 0.2.0
+  ark_postgresql/members.py       the member resources of 0.2.0; a copy without them can omit this file
 """
 
 from __future__ import annotations
@@ -121,6 +122,16 @@ def data_check(ctx: Context) -> list[Copy]:
 
 def preflight(ctx: Context) -> list[Finding]:
     return of(ctx).preflight()
+
+
+def prepare_move(ctx: Context) -> None:
+    is_owner = bool(ctx.move and ctx.move.side == 'owner')
+    if ctx.replication:
+        from ark_postgresql.move import Move
+        move = Move(ctx, ctx.replication)
+        (move.prepare_owner if is_owner else move.prepare_target)()
+    elif is_owner and ctx.param('mode') == 'shared-disk':
+        Server(ctx).checkpoint(ctx.time_left() // 2)
 
 
 def follow(ctx: Context) -> None:

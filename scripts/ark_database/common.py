@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import time
+
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
-    from typing import Literal
+    from typing import Callable, Literal
     from ark import Context, ExecResult, Finding, HealthWords
 
 # Replaces the file $1 with the input, in one step.
@@ -20,6 +22,8 @@ while [ -n "$directory" ]; do
 done
 exit 3
 '''
+
+LONG_SECONDS = 10  # a write or a replay that takes longer refuses a planned move
 
 
 class DataDirectory:
@@ -70,6 +74,14 @@ class DataDirectory:
     def make_own_directory(self) -> None:
         if not self.as_user('test', '-d', self.own, '-a', '-w', self.own).ok:
             self.must(f'create {self.own} for {self.user}', self.in_parent('install', '-d', '-o', self.user, '-m', '755', self.own))
+
+    def await_replay(self, is_applied: Callable[[], bool], advice: str) -> None:
+        """On the target of a move: clients would wait for whatever it has not applied."""
+        deadline = time.monotonic() + LONG_SECONDS
+        while not is_applied():
+            if time.monotonic() >= deadline:
+                raise self.ctx.KitError('TRANSIENT', f'its copy has not applied within {LONG_SECONDS} s what it had received. Next: {advice}')
+            self.ctx.sleep(200)
 
 
 class FormerMember(DataDirectory):

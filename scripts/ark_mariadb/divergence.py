@@ -40,11 +40,15 @@ class Divergence:
 
     def refuse(self, its: Status | None = None) -> None:
         """A copy that differs stops receiving, so that it neither acknowledges commits nor counts as current. `its` is of the primary."""
-        server = self.server
-        self.examine(server.status(), its)
-        if self.ctx.exists(self.diverged_file):
-            server.change('stop receiving', 'stop slave io_thread')
-            raise server.rebuild_needed(f'this copy differs from the primary: {server.read(self.diverged_file)} (noted in {self.diverged_file})')
+        if why := self.find(its):
+            self.server.change('stop receiving', 'stop slave io_thread')
+            raise self.server.rebuild_needed(why)
+
+    def find(self, its: Status | None = None) -> str:
+        """Empty if it does not differ."""
+        self.examine(self.server.status(), its)
+        why = self.server.read(self.diverged_file)
+        return why and f'this copy differs from the primary: {why} (noted in {self.diverged_file})'
 
     def examine(self, mine: Status, its: Status | None) -> None:
         server, server_id = self.server, self.server.server_id()

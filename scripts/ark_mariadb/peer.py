@@ -48,6 +48,9 @@ COMMITTING = "'Commit', 'Writing to binlog', 'Waiting for semi-sync ACK from sla
 CLIENTS = f"""from information_schema.processlist where id <> connection_id() and command not in ('Binlog Dump', 'Daemon', 'Killed')
   and user not in ('system user', 'event_scheduler', '{REPLICATOR}')"""
 
+# Messages name a statement by its first word only, because the rest may be confidential.
+VERB = "upper(regexp_substr(info, '[[:alpha:]]+'))"
+
 END_SESSIONS = f"""delimiter //
 begin not atomic
   declare continue handler for 1094 begin end; -- it has ended by itself
@@ -247,15 +250,13 @@ class Peer(Server):
             return False
 
     def end_sessions(self, purpose: str) -> None:
-        """Names the oldest statement by its first word only, because the rest may be confidential."""
-        oldest = self.ask(f"""select id, user, time, upper(regexp_substr(info, '[[:alpha:]]+')) as verb {CLIENTS} and info is not null
-                              and time >= 1 order by time_ms desc limit 1""").fields
+        oldest = self.ask(f'select id, user, time, {VERB} as verb {CLIENTS} and info is not null and time >= 1 order by time_ms desc limit 1').fields
         ended = self.ask(END_SESSIONS, HUNG_MILLIS)
         if not ended.ok:
             self.ctx.log.warn(f'cannot end the sessions of clients {purpose}: {ended.error}')
         elif oldest:
-            self.report(f"the sessions of clients were ended {purpose}; session {oldest['id']} of {oldest['user']} had been"
-                        f" running {oldest['verb']} for {oldest['time']} s")
+            self.ctx.warn(f"the sessions of clients were ended {purpose}; session {oldest['id']} of {oldest['user']} had been"
+                          f" running {oldest['verb']} for {oldest['time']} s")
         else:
             self.ctx.log.info(f'the sessions of clients were ended {purpose}')
 

@@ -36,6 +36,7 @@ class Primary(Replicated):
             self.move_in(self.install())
         if not self.initialised():
             raise self.ctx.KitError('DENIED', f'{self.data} holds no MariaDB data. Is its disk mounted?')
+        self.require_room()
         self.run()
         Divergence(self).refuse()
         mine, floor = self.applied_position(), self.cluster.floor

@@ -31,6 +31,7 @@ class Replica(Replicated):
         if not primary or primary not in self.others:
             raise self.ctx.KitError('TRANSIENT', 'there is no primary to follow')
         acknowledges = not told.count or self.ctx.node in told.nodes
+        self.require_room()
         self.begin()
         if not self.cluster.rebuild and self.initialised():
             self.join(primary, acknowledges)
@@ -146,4 +147,4 @@ class Replica(Replicated):
         self.change_server_id()
         self.run('--init-rpl-role=SLAVE', '--rpl-semi-sync-slave-enabled=ON')  # releases of 10.11 differ in which one counts
         if self.ctx.exists(kept):
-            self.report(f'this former primary had transactions that {primary} lacks: {saved.stdout.strip()} of them are kept in {kept}')
+            self.ctx.warn(f'this former primary had transactions that {primary} lacks: {saved.stdout.strip()} of them are kept in {kept}')

@@ -11,25 +11,32 @@ from ark_mariadb.terms import LAST_TERM, TERMS, Term
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
     from typing import Literal
-    from ark import Context, CopyPosition, Finding, Replication
+    from ark import Context, CopyPosition, ExecResult, Finding, Replication
 
 REPLICATOR_RIGHTS = 'select, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor'
 
-# Prints the GTID position at the end of the binary log in $1, unless that ends with something else than an InnoDB commit.
-END_OF_BINLOG = r'''
-cd "$1"; file=$(tail -n 1 ark-bin.index); sync "$file"
-mariadb-binlog --no-defaults --base64-output=decode-rows --skip-annotate-row-events "$file" | awk -F '\t' '
+# Prints the highest GTIDs in the last binary log in $1 and in the logs that follow as arguments. A second line says "whole" if the last
+# of them ends with an InnoDB commit. A crash or a full disk may have cut off a file's last event.
+END_OF_LOGS = r'''
+cd "$1"; shift
+for file in "$(tail -n 1 ark-bin.index)" "$@"; do
+  sync "$file"
+  errors=$(mariadb-binlog --no-defaults --skip-gtid-strict-mode --base64-output=decode-rows --skip-annotate-row-events "$file" 2>&1 >&3) ||
+    case $errors in *'Could not read entry at offset'*) echo cut;; *) echo "$errors" >&2; exit 1;; esac
+done 3>&1 | awk -F '\t' '
   function note(text) {
     for (; match(text, /[0-9]+-[0-9]+-[0-9]+/); text = substr(text, RSTART + RLENGTH)) {
-      split(substr(text, RSTART, RLENGTH), id, "-"); last[id[1] "-" id[2]] = id[3]
+      split(substr(text, RSTART, RLENGTH), id, "-"); origin = id[1] "-" id[2]
+      if (id[3] + 0 > last[origin] + 0) last[origin] = id[3]
     }
   }
+  $0 == "cut" { whole = 0 }
   listing { note($0); listing = $0 !~ /\]/; next }
   $1 !~ /^#[0-9]+ +[0-9:]+ server id [0-9]+ +end_log_pos / { next }
   $2 ~ /^Gtid list / { note($2); listing = $2 !~ /\]/; whole = 1 }
   $2 ~ /^GTID / { note($2); whole = 0 }
   $2 ~ /^Xid = / { whole = 1 }
-  END { for (origin in last) if (whole) printf "%s-%s,", origin, last[origin] }'
+  END { for (origin in last) printf "%s-%s,", origin, last[origin]; print whole ? "\nwhole" : "" }'
 '''
 
 
@@ -133,11 +140,27 @@ class Replicated(Peer):
             return 'empty'
         own = self.own_term()
         if own and not self.signal('0'):
-            end = self.ctx.exec(['bash', '-eo', 'pipefail', '-c', END_OF_BINLOG, 'bash', self.data], user=self.user, cwd='/')
-            if end.ok and end.stdout:
-                return own.at(end.stdout)
+            end = self.end_of_logs()
+            if end.ok and end.stdout.split()[1:] == ['whole']:
+                return own.at(end.stdout.split()[0])
+        if self.disk_is_full():
+            return self.position_on_full_disk()
         self.run()
         return self.received_position() or self.applied_position()
+
+    def end_of_logs(self, *more: str) -> ExecResult:
+        return self.as_user('bash', '-eo', 'pipefail', '-c', END_OF_LOGS, 'bash', self.data, *more)
+
+    def position_on_full_disk(self) -> CopyPosition:
+        """MariaDB can then neither stop receiving nor start. A transaction that it has only partly received counts, too."""
+        self.ctx.gate()
+        self.kill(f'the disk of {self.data} is full')
+        source = self.read_term(self.source_file)
+        if source:
+            received = self.must('read the relay log', self.end_of_logs(*self.log_files('ark-relay.index'))).partition('\n')[0]
+            if transactions(received) > transactions(source.start):
+                return source.at(received)
+        raise self.ctx.KitError('TRANSIENT', f'the disk of {self.data} is full. Next: make room there')
 
     def received_position(self) -> CopyPosition | None:
         """Stops receiving, and waits for no delay or lock. None if the term of the last transaction is not known without applying it."""

@@ -168,17 +168,12 @@ class Server(DataDirectory):
 
     def kill(self, why: str) -> None:
         if self.signal('KILL'):
-            self.report(f'MariaDB was killed, because {why}. Its next start runs crash recovery; check the tables that do not use InnoDB')
+            self.ctx.warn(f'MariaDB was killed, because {why}. Its next start runs crash recovery; check the tables that do not use InnoDB')
             self.discard()
 
     def discard(self) -> None:
         """Kills a server whose data is not needed."""
         self.ctx.wait_until(lambda: not self.signal('KILL'), what='the end of MariaDB')
-
-    def report(self, text: str) -> None:
-        """Also to the log, because not every action can show a warning."""
-        self.ctx.log.warn(text)
-        self.ctx.warn(text)
 
     def disk_is_full(self) -> bool:
         """MariaDB then lets commits wait for space, and goes on answering queries."""
@@ -187,6 +182,10 @@ class Server(DataDirectory):
             return False
         free_blocks, block_size, free_inodes, inodes = map(int, found.stdout.split())
         return free_blocks * block_size < 65536 or (inodes > 0 and free_inodes == 0)
+
+    def require_room(self) -> None:
+        if self.disk_is_full():
+            raise self.ctx.KitError('TRANSIENT', f'the disk of {self.data} is full. Next: make room there')
 
     def stop_if_hung(self) -> None:
         if self.alive() and not self.answers():

@@ -65,7 +65,6 @@ class Primary(Replicated):
     def restore(self) -> None:
         self.refuse_unfinished_recovery()
         self.let_go()
-        self.repeat_kill_report()
         status = self.running()
         if status and not status.in_recovery:
             if Terms(self).promoted_from:  # the last restore was interrupted
@@ -165,10 +164,6 @@ class Primary(Replicated):
     def remove(self) -> None:
         if self.is_demoted():
             return
-        if self.alive():
-            if slots := self.local_slots():
-                self.ctx.warn(f'these replication slots do not move with the primary: {slots}. Next, if it moves: create them on the new primary')
-            self.checkpoint(self.ctx.time_left() // 4)
         self.stop()
         self.release()
 

@@ -55,8 +55,6 @@ class Replicated(Repairable):
         self.peer_user = 'ark_replicator'
         self.source: str | None = None  # the node to receive from
         self.alone = f'{self.own}/alone'  # commits may not wait for standbys yet, whatever the configuration says
-        self.killed = f'{self.own}/killed'
-        self.is_reporting = False  # the action is `position`
 
     def peer_password(self) -> str:
         return self.cluster.secret
@@ -108,19 +106,7 @@ class Replicated(Repairable):
         row = self.query(self.status_query())[0] if self.initialised() and self.alive() else []
         return Status(row, self.settings()) if row else None
 
-    def report_kill(self, text: str) -> None:
-        """The cluster shows no warning of `position`, so the next action repeats it."""
-        super().report_kill(text)
-        if self.is_reporting:
-            self.as_user('sh', '-c', 'cat > "$1"', 'sh', self.killed, text=text)  # a full disk must not prevent the position
-
-    def repeat_kill_report(self) -> None:
-        if text := self.read(self.killed):
-            self.ctx.warn(text)
-            self.delete(self.killed)
-
     def position(self) -> CopyPosition | Literal['empty']:
-        self.is_reporting = True
         self.refuse_unfinished_recovery()
         self.require_config()
         self.let_go()

@@ -259,21 +259,18 @@ class Server(DataDirectory):
             if stopped.ok or not self.alive():
                 return
             if time.monotonic() >= deadline or not (stopped.timed_out or 'does not shut down' in stopped.stderr):
-                self.report_kill(f'PostgreSQL did not shut down and was killed: {last_line(stopped.stderr)}')
+                self.ctx.warn(f'PostgreSQL did not shut down and was killed: {last_line(stopped.stderr)}')
                 return
             remains = self.remains_of_shutdown()
             if was_done and remains is not None:
                 if 'archiver' in remains:
-                    self.report_kill('PostgreSQL had shut down except for its archiver, which was ended. The WAL that is not archived'
-                                     f' is in {self.data}/pg_wal. Next: check why archive_command is slow or hangs')
+                    self.ctx.warn('PostgreSQL had shut down except for its archiver, which was ended. The WAL that is not archived'
+                                  f' is in {self.data}/pg_wal. Next: check why archive_command is slow or hangs')
                 else:
-                    self.report_kill(f'PostgreSQL had written its last checkpoint, but did not end and was killed. Next: read {self.own}/server.log')
+                    self.ctx.warn(f'PostgreSQL had written its last checkpoint, but did not end and was killed. Next: read {self.own}/server.log')
                 self.request_stop('immediate', HUNG_SECONDS + 2)  # this ends archive_command too, by force after 5 s
                 return
             was_done = remains is not None
-
-    def report_kill(self, text: str) -> None:
-        self.ctx.warn(text)
 
     def checkpoint(self, millis: int) -> None:
         """Writes the dirty buffers while clients still work, so that a shutdown has little left to write.

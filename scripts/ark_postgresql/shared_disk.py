@@ -28,8 +28,6 @@ class SharedDisk(Server):
             self.delete(self.replicated)
 
     def remove(self) -> None:
-        if self.alive():
-            self.checkpoint(self.ctx.time_left() // 4)
         self.stop()
 
     def recover(self) -> None:

@@ -30,7 +30,6 @@ class Standby(Replicated):
             self.refuse_unfinished_recovery()
         self.let_go()
         self.take_over()
-        self.repeat_kill_report()
         status = self.running()
         if status and status.source and Terms(self).term != self.cluster.term:  # it could not be promoted, so it must not count as current
             self.source = None

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AcknowledgedInserts {
     /** Each insert starts a program, which the nodes must not compete with for the CPU. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    volatile Duration pause = Duration.ofMillis(100);
 
     private final Insert insert;
     private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
@@ -76,7 +76,7 @@ final class AcknowledgedInserts {
                 longestGapNanos = Math.max(longestGapNanos, now - last);
                 last = now;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 

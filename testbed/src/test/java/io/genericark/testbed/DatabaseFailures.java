@@ -4,11 +4,13 @@ import static io.genericark.testbed.ReplicatedDatabase.SYNCHRONOUS;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
+import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
 import io.genericark.process.Signals;
@@ -48,6 +50,9 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
 
     /** More than {@link #asynchronous} allows to lose, on node-a. */
     abstract void writeMoreThanMayBeLost() throws Exception;
+
+    /** Of positions. */
+    abstract String unit();
 
     abstract long serverProcess(NodeId node) throws IOException;
 
@@ -126,6 +131,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
 
         eventually().until(() -> !ProcFiles.isAlive(frozen));
         database.assertNothingIsLost(A);
+        awaitAnswer(cluster.node(B), "events", "was killed");
     }
 
     @Test
@@ -202,12 +208,40 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
     }
 
     @Test
+    void ifTheLinkBreaksAsASwitchoverBeginsThePrimaryStartsAgain() throws Exception {
+        choose(asynchronous());
+        var term = database.replication().term();
+        database.isolate(A);
+        writeMoreThanMayBeLost();
+
+        accepted(cluster.node(A), new Command.Switchover(database.tag, B, "the test wants it"));
+
+        assertThat(database.awaitSuccessor(term)).isEqualTo(A);
+        database.links.repair();
+        database.assertNothingIsLost(A);
+    }
+
+    @Test
+    void aReplayThatStandsStillIsShownAndRefusesASwitchover() throws Exception {
+        try (var _ = servers.holdReplay(B)) {
+            eventually()
+                    .untilAsserted(() -> assertThat(cluster.node(C).ark("data", "status"))
+                            .containsPattern("node-b +current +synchronous +\\d+ " + unit() + ", replay [1-9]"));
+
+            assertThatASwitchoverToBIsRefused("its copy has not applied within");
+
+            awaitAnswer(cluster.node(C), "status", "does not apply");
+        }
+        database.assertNothingIsLost(A);
+    }
+
+    @Test
     void aSwitchoverOverABrokenLinkIsRefused() throws Exception {
         choose(asynchronous());
         database.isolate(A);
         database.awaitFollowing(A);
 
-        assertThatASwitchoverToBIsRefused();
+        assertThatASwitchoverToBIsRefused("does not follow the primary");
 
         database.links.repair();
         database.assertNothingIsLost(A);
@@ -222,22 +256,36 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
             servers.kill(B);
             database.awaitFollowing(A, C);
 
-            assertThatASwitchoverToBIsRefused();
+            assertThatASwitchoverToBIsRefused("does not follow the primary");
         } finally {
             Files.writeString(file, text);
         }
         database.assertNothingIsLost(A);
     }
 
-    private void assertThatASwitchoverToBIsRefused() throws IOException {
+    private void assertThatASwitchoverToBIsRefused(String why) throws IOException {
         var server = serverProcess(A);
         assertThat(cluster.node(A).ark("switchover", database.tag.value(), "--to", "node-b", "--yes"))
-                .containsIgnoringWhitespaces("its copy of " + database.tag + " does not follow the primary");
+                .containsIgnoringWhitespaces(why);
         database.inserts.awaitMore();
         assertThat(serverProcess(A)).isEqualTo(server);
     }
 
     // ---- chores -----------------------------------------------------------------------------------------------------
+
+    @Test
+    void theStatusShowsTheRoleAndLagOfEachCopy() throws Exception {
+        assertThat(cluster.node(B).ark("data", "status"))
+                .containsPattern("node-a +current +primary")
+                .containsPattern("node-c +current +synchronous +\\d+ " + unit());
+
+        database.isolate(C);
+        writeMoreThanMayBeLost();
+
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(cluster.node(B).ark("data", "status")).containsPattern("node-c +outdated"));
+    }
 
     @Test
     void oneCommandTurnsSynchronousOnWithoutARestart() throws Exception {

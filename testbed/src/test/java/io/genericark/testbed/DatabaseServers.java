@@ -2,11 +2,18 @@ package io.genericark.testbed;
 
 import io.genericark.core.NodeId;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /** The database servers of some nodes, seen from outside. Closing it kills them. */
 interface DatabaseServers extends AutoCloseable {
     int port(NodeId node);
+
+    Path data(NodeId node);
+
+    /** A new and empty database, as the package makes one. */
+    void initialise(NodeId node) throws IOException, InterruptedException;
 
     /** The table of numbers. */
     void createTable(NodeId primary) throws IOException, InterruptedException;
@@ -19,6 +26,21 @@ interface DatabaseServers extends AutoCloseable {
 
     /** Whether the servers say that these standbys get the writes of this primary. */
     boolean isStreaming(NodeId primary, Set<NodeId> standbys) throws IOException, InterruptedException;
+
+    /** What an administrator or a cron job does on a standby. */
+    void doRoutineWork(NodeId node) throws IOException, InterruptedException;
+
+    /** Closes the present log file, so that it reaches the archive. */
+    void archive(NodeId primary) throws IOException, InterruptedException;
+
+    /** Takes a backup that nothing restores. */
+    void backUp(NodeId node) throws IOException, InterruptedException;
+
+    /** Until the result is closed, a standby receives and does not apply. */
+    AutoCloseable holdReplay(NodeId node) throws IOException, InterruptedException;
+
+    /** Empty if the server does not run. */
+    List<Long> processes(NodeId node) throws IOException;
 
     void kill(NodeId node) throws IOException;
 

@@ -5,14 +5,12 @@ import static io.genericark.testbed.ScriptCluster.NODES;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
-import static io.genericark.testbed.TestCluster.accepted;
+import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.core.command.Command;
-import io.genericark.core.kit.KitOverride;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
 import java.nio.file.Path;
@@ -36,7 +34,6 @@ class MariadbFailuresIT extends DatabaseFailures<ReplicatedMariadb, MariadbServe
         database = new ReplicatedMariadb(cluster, NODES, DB, servers);
         cluster.start();
         database.create();
-        servers.backUp(C);
     }
 
     // ---- machines die -----------------------------------------------------------------------------------------------
@@ -83,56 +80,44 @@ class MariadbFailuresIT extends DatabaseFailures<ReplicatedMariadb, MariadbServe
     void afterAPowerCutTheSynchronousPrimaryStaysAwayAndTheOnlyWitnessHasNotApplied() throws Exception {
         database.links.isolate(B);
         database.awaitFollowing(A, C);
-        var lock = servers.blockWrites(C);
-        try {
+        try (var _ = servers.holdReplay(C)) {
             eventually().until(() -> database.missingOn(C).size() >= 10);
 
             assertThat(powerCut(B, C)).isEqualTo(C);
-        } finally {
-            lock.destroyForcibly().waitFor();
         }
         database.links.repair();
         database.assertNothingIsLost(C);
     }
 
-    // ---- switchovers ------------------------------------------------------------------------------------------------
-
+    /** Nothing is written meanwhile, so the copy that differs is as advanced as the other one, and has the better priority. */
     @Test
-    void ifTheLinkBreaksAsASwitchoverBeginsThePrimaryStartsAgain() throws Exception {
-        choose(ASYNCHRONOUS);
+    void whenACopyThatDiffersIsChosenTheOtherOneGetsItsTurn() throws Exception {
+        awaitEqualCopies(A);
+        servers.must(B, "insert into shop.t values (-1)");
+        awaitAnswer(cluster.node(C), "status", "differs from the primary");
         var term = database.replication().term();
-        database.links.isolate(A);
-        servers.must(A, "create or replace table shop.unshipped (n int)");
 
-        accepted(cluster.node(A), new Command.Switchover(DB, B, "the test wants it", KitOverride.KITS));
+        database.powerOff(A);
+        database.inserts.begin();
 
-        assertThat(database.awaitSuccessor(term)).isEqualTo(A);
-        database.links.repair();
-        database.assertNothingIsLost(A);
-    }
-
-    // ---- chores -----------------------------------------------------------------------------------------------------
-
-    @Test
-    void theStatusShowsTheRoleAndLagOfEachCopy() throws Exception {
-        assertThat(cluster.node(B).ark("data", "status"))
-                .containsPattern("node-a +current +primary")
-                .containsPattern("node-c +current +synchronous +\\d+ transactions");
-
-        database.links.isolate(C);
-
-        eventually()
-                .untilAsserted(() -> assertThat(cluster.node(B).ark("data", "status"))
-                        .containsPattern("node-c +outdated +synchronous +\\d+ transactions"));
+        assertThat(database.awaitSuccessor(term)).isEqualTo(C);
+        assertThat(database.missingOn(C)).isEmpty();
+        cluster.node(C).ark("data", "rebuild", "db", "node-b", "--yes");
+        database.assertNothingIsLost(C);
+        assertThat(servers.rows(B)).doesNotContain(-1);
     }
 
     // ---- steps ------------------------------------------------------------------------------------------------------
 
-    private NodeId failOverWhileIdle(NodeId primary) throws Exception {
+    private void awaitEqualCopies(NodeId primary) throws Exception {
         database.inserts.end();
         for (var node : NODES) {
             eventually().until(() -> servers.rows(node).equals(servers.rows(primary)));
         }
+    }
+
+    private NodeId failOverWhileIdle(NodeId primary) throws Exception {
+        awaitEqualCopies(primary);
         var term = database.replication().term();
         database.powerOff(primary);
         database.inserts.begin();
@@ -142,6 +127,11 @@ class MariadbFailuresIT extends DatabaseFailures<ReplicatedMariadb, MariadbServe
     @Override
     ReplicationPolicy asynchronous() {
         return ASYNCHRONOUS;
+    }
+
+    @Override
+    String unit() {
+        return "transactions";
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.genericark.testbed;
 
+import static io.genericark.testbed.TestCluster.eventually;
+
 import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
@@ -49,7 +51,8 @@ final class MariadbServers implements DatabaseServers {
         return root.resolve("server-" + node);
     }
 
-    Path data(NodeId node) {
+    @Override
+    public Path data(NodeId node) {
         return home(node).resolve("data");
     }
 
@@ -79,6 +82,16 @@ final class MariadbServers implements DatabaseServers {
         return Debian.must(client(node, "root", statements));
     }
 
+    @Override
+    public void initialise(NodeId node) throws IOException, InterruptedException {
+        Debian.must(List.of(
+                "mariadb-install-db",
+                "--defaults-file=" + optionFile(node),
+                "--user=mysql",
+                "--datadir=" + data(node),
+                "--skip-test-db"));
+    }
+
     /** The client has its own account, because root may write to a replica. */
     @Override
     public void createTable(NodeId primary) throws IOException, InterruptedException {
@@ -106,11 +119,22 @@ final class MariadbServers implements DatabaseServers {
     }
 
     /** Each of these statements takes a GTID. */
-    void doRoutineWork(NodeId node) throws IOException, InterruptedException {
+    @Override
+    public void doRoutineWork(NodeId node) throws IOException, InterruptedException {
         must(node, "flush privileges; flush status; analyze table mysql.ark_terms");
     }
 
-    void backUp(NodeId node) throws IOException, InterruptedException {
+    @Override
+    public void archive(NodeId primary) throws IOException, InterruptedException {
+        must(primary, "flush binary logs");
+        var archive = Files.createDirectories(home(primary).resolve("archive"));
+        Debian.must(List.of(
+                "sh", "-c", "cp -pu \"$0\"/ark-bin.[0-9]* \"$1\"", data(primary).toString(), archive.toString()));
+    }
+
+    @Override
+    public void backUp(NodeId node) throws IOException, InterruptedException {
+        Debian.must(List.of("rm", "-rf", root.resolve("backup").toString()));
         Debian.need(Path.of("/usr/bin/mariadb-backup"), "mariadb-backup");
         Debian.must(List.of(
                 "mariadb-backup",
@@ -122,12 +146,14 @@ final class MariadbServers implements DatabaseServers {
                 "--target-dir=" + root.resolve("backup")));
     }
 
-    /** Until the returned client or the server ends, a replica receives and does not apply. */
-    Process blockWrites(NodeId node) throws IOException {
-        return new ProcessBuilder(client(node, "root", "lock tables shop.t read; do sleep(3600)"))
+    @Override
+    public AutoCloseable holdReplay(NodeId node) throws IOException {
+        var session = new ProcessBuilder(client(node, "root", "lock tables shop.t read; do sleep(3600)"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
+        eventually().until(() -> must(node, "show processlist").contains("User sleep"));
+        return () -> session.destroyForcibly().waitFor();
     }
 
     /** By their own account: a primary keeps the connection of a dead replica for minutes. */
@@ -144,7 +170,8 @@ final class MariadbServers implements DatabaseServers {
     }
 
     /** The server of a node, and one that makes its copy. */
-    List<Long> processes(NodeId node) {
+    @Override
+    public List<Long> processes(NodeId node) {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info().command().orElse("").endsWith("/mariadbd"))
                 .map(ProcessHandle::pid)

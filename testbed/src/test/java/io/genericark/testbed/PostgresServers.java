@@ -60,22 +60,37 @@ final class PostgresServers implements DatabaseServers {
         Files.deleteIfExists(root.resolve("restore"));
     }
 
+    void emptyArchive() throws IOException, InterruptedException {
+        Debian.must(List.of("find", root.resolve("archive").toString(), "-type", "f", "-delete"));
+    }
+
     void showArchive() throws IOException {
         if (!Files.isSymbolicLink(root.resolve("restore"))) {
             Files.createSymbolicLink(root.resolve("restore"), root.resolve("archive"));
         }
     }
 
-    /** Takes a base backup, and discards it. */
-    void backUp(NodeId node) throws IOException, InterruptedException {
+    @Override
+    public void archive(NodeId primary) throws IOException, InterruptedException {
+        must(primary, "select pg_switch_wal()");
+    }
+
+    @Override
+    public AutoCloseable holdReplay(NodeId node) throws IOException, InterruptedException {
+        must(node, "select pg_wal_replay_pause()");
+        return () -> must(node, "select pg_wal_replay_resume()");
+    }
+
+    @Override
+    public void backUp(NodeId node) throws IOException, InterruptedException {
         var program = PROGRAMS.resolve("pg_basebackup").toString();
         var place = "host=" + sockets() + " port=" + port(node) + " user=" + USER;
         Debian.must(List.of(
                 "setpriv", "--reuid", USER, "--", program, "-d", place, "-t", "blackhole", "-X", "none", "-c", "fast"));
     }
 
-    /** What an administrator or a cron job does on every server. */
-    void runRoutineStatements(NodeId node) throws IOException, InterruptedException {
+    @Override
+    public void doRoutineWork(NodeId node) throws IOException, InterruptedException {
         must(node, "checkpoint; select pg_reload_conf(), pg_stat_reset(), pg_database_size('postgres')");
     }
 
@@ -83,7 +98,8 @@ final class PostgresServers implements DatabaseServers {
         return root.resolve("sockets");
     }
 
-    Path data(NodeId node) {
+    @Override
+    public Path data(NodeId node) {
         return root.resolve(node.value()).resolve("data");
     }
 
@@ -99,8 +115,8 @@ final class PostgresServers implements DatabaseServers {
                 .collect(Collectors.joining(","));
     }
 
-    /** A new and empty database cluster. */
-    void initialise(NodeId node) throws IOException, InterruptedException {
+    @Override
+    public void initialise(NodeId node) throws IOException, InterruptedException {
         var data = data(node).toString();
         Debian.must(List.of(
                 "setpriv",
@@ -213,7 +229,11 @@ final class PostgresServers implements DatabaseServers {
     }
 
     /** The postmaster first, so that it starts no others. */
-    List<Long> processes(NodeId node) throws IOException {
+    @Override
+    public List<Long> processes(NodeId node) throws IOException {
+        if (!Files.exists(data(node).resolve("postmaster.pid"))) {
+            return List.of();
+        }
         var pids = new ArrayList<Long>();
         var postmaster = postmaster(node);
         if (ProcFiles.commandLine(postmaster).contains(data(node).toString())) {
@@ -228,9 +248,7 @@ final class PostgresServers implements DatabaseServers {
 
     @Override
     public void kill(NodeId node) throws IOException {
-        if (Files.exists(data(node).resolve("postmaster.pid"))) {
-            processes(node).forEach(pid -> Signals.process(pid, Signal.KILL));
-        }
+        processes(node).forEach(pid -> Signals.process(pid, Signal.KILL));
     }
 
     @Override

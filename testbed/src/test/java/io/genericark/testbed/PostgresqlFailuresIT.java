@@ -5,21 +5,27 @@ import static io.genericark.testbed.ScriptCluster.NODES;
 import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
-import static io.genericark.testbed.TestCluster.accepted;
+import static io.genericark.testbed.TestCluster.awaitAnswer;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
-import io.genericark.core.command.Command;
-import io.genericark.core.kit.KitOverride;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
+import io.genericark.demo.cluster.FreePorts;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -32,6 +38,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
     private static final ReplicationPolicy ASYNCHRONOUS =
             SYNCHRONOUS.with(Mode.ASYNCHRONOUS).withAcceptLoss(1 << 20);
 
+    private final String metrics = "127.0.0.1:" + new FreePorts().next();
     private Path root = Path.of("");
 
     @BeforeAll
@@ -40,6 +47,7 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
         cluster = ScriptCluster.withSample("postgresql.py", root, "");
         database = new ReplicatedPostgresql(cluster, NODES, root, PG);
         servers = database.servers;
+        cluster.node(B).configureToo("ark.metrics.listen = \"" + metrics + "\"");
         cluster.start();
         database.create();
     }
@@ -108,35 +116,56 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
         database.assertNothingIsLost(A);
     }
 
-    // ---- switchovers ------------------------------------------------------------------------------------------------
-
-    @Test
-    void ifTheLinkBreaksAsASwitchoverBeginsThePrimaryStartsAgain() throws Exception {
-        choose(ASYNCHRONOUS);
-        var term = database.replication().term();
-        database.isolate(A);
-
-        accepted(cluster.node(A), new Command.Switchover(PG, B, "the test wants it", KitOverride.KITS));
-
-        assertThat(database.awaitSuccessor(term)).isEqualTo(A);
-        database.links.repair();
-        database.assertNothingIsLost(A);
-    }
-
     // ---- chores -----------------------------------------------------------------------------------------------------
 
     @Test
-    void theStatusShowsTheRoleAndLagOfEachCopy() throws Exception {
-        assertThat(cluster.node(B).ark("data", "status"))
-                .containsPattern("node-a +current +primary")
-                .containsPattern("node-c +current +synchronous +\\d+ bytes");
+    void theMetricsAndTheProbeShowWhatQueriesSee() throws Exception {
+        var probes = new TreeMap<NodeId, SortedMap<String, String>>();
+        var ports = new FreePorts();
+        NODES.forEach(node -> probes.put(node, new TreeMap<>(Map.of("port", Integer.toString(ports.next())))));
+        var parameters =
+                new TreeMap<>(Map.of("port", "1", "address", "127.0.0.1", "protocol", "http", "roles", "true"));
+        cluster.create(new Tag("probe"), "nlb-health", NODES, parameters, probes);
+        var replica = "127.0.0.1:" + Objects.requireNonNull(probes.get(C)).get("port") + "/replica";
+        try {
+            cluster.node(B).ark("resource", "depend", "probe", "pg");
+            cluster.node(B).ark("restore", "probe");
+            eventually().until(() -> get(replica + "?lag=1MB").statusCode() == 200);
 
-        database.isolate(C);
-        writeMoreThanMayBeLost();
+            try (var _ = servers.holdReplay(C)) {
+                database.inserts.awaitMore();
+                writeMoreThanMayBeLost();
 
-        eventually()
-                .untilAsserted(() -> assertThat(cluster.node(B).ark("data", "status"))
-                        .containsPattern("node-c +outdated +asynchronous"));
+                eventually().until(() -> get(replica + "?lag=1MB").statusCode() == 503);
+                assertThat(get(replica).statusCode()).isEqualTo(200);
+                eventually()
+                        .untilAsserted(
+                                () -> assertThat(get(metrics + "/metrics").body())
+                                        .containsPattern("ark_copy_replay_lag\\{.*node-c.*} \\d{7}")
+                                        .containsPattern("ark_copy_lag\\{.*node-c.*} \\d{1,5}\n"));
+            }
+            eventually().until(() -> get(replica + "?lag=1MB").statusCode() == 200);
+        } finally {
+            cluster.node(B).ark("remove", "probe", "--yes");
+            cluster.node(B).ark("resource", "delete", "probe", "--yes");
+        }
+    }
+
+    private static HttpResponse<String> get(String place) throws IOException, InterruptedException {
+        try (var client =
+                HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+            var request = HttpRequest.newBuilder(URI.create("http://" + place)).build();
+            return client.send(request, HttpResponse.BodyHandlers.ofString());
+        }
+    }
+
+    @Test
+    void aSwitchoverNamesTheSlotsThatStayBehind() throws Exception {
+        servers.must(A, "select pg_create_physical_replication_slot('barman', true)");
+
+        cluster.switchover(PG, B);
+
+        awaitAnswer(cluster.node(C), "events", "do not move with the primary: barman", "were removed: barman");
     }
 
     @Test
@@ -246,6 +275,11 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
     @Override
     ReplicationPolicy asynchronous() {
         return ASYNCHRONOUS;
+    }
+
+    @Override
+    String unit() {
+        return "bytes";
     }
 
     @Override

@@ -57,12 +57,18 @@ abstract class ReplicatedDatabase implements AutoCloseable {
         servers.createTable(A);
         inserts.begin();
         inserts.awaitMore();
+        servers.backUp(A);
+        servers.archive(A);
     }
 
     void set(ReplicationPolicy policy) throws IOException {
         if (!replication().policy().equals(policy)) {
             accepted(cluster.anyNode(), new Command.SetReplication(tag, policy));
         }
+    }
+
+    DatabaseServers servers() {
+        return servers;
     }
 
     ClusterState state() throws IOException {

@@ -37,12 +37,6 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
         define(tag, nodes, Map.of());
     }
 
-    @Override
-    void begin() throws Exception {
-        super.begin();
-        servers.backUp(TestCluster.A);
-    }
-
     /** The WAL must not get around the broken links through the archive. */
     @Override
     void isolate(NodeId node) throws IOException {
@@ -56,7 +50,7 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
         servers.showArchive();
         for (var node : nodes) {
             if (cluster.node(node).isRunning()) {
-                servers.runRoutineStatements(node);
+                servers.doRoutineWork(node);
             }
         }
         super.assertNothingIsLost(primary);

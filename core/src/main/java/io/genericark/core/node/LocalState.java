@@ -29,8 +29,10 @@ public sealed interface LocalState {
      * A recover has ended: a quickCheck shows whether it helped.
      *
      * @param untilNanos until when a check that fails is repeated
+     * @param warning of the recover
      */
-    public record Recovered(long untilNanos, long nextCheckNanos, String reason) implements LocalState {}
+    public record Recovered(long untilNanos, long nextCheckNanos, String reason, String warning)
+            implements LocalState {}
 
     /** A check found it not in service, but a part of it may run: only a remove makes it {@code Out}. */
     public record NotIn(String reason) implements LocalState {}

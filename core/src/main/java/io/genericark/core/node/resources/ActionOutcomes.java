@@ -131,12 +131,14 @@ public final class ActionOutcomes {
                 : outcome;
     }
 
-    /** The first check after a restore keeps the warning of the restore, unless it has its own. A missing quickCheck keeps any. */
+    /** The first check after a restore or recover keeps that action's warning, unless it has its own. A missing quickCheck keeps any. */
     private static String warning(LocalResource local, ActionResult result) {
         if (!result.warning().isEmpty()) {
             return result.warning();
         } else if (local.state() instanceof LocalState.Restored restored) {
             return restored.warning();
+        } else if (local.state() instanceof LocalState.Recovered recovered) {
+            return recovered.warning();
         }
         return result.outcome() == ActionResult.Outcome.UNSUPPORTED && local.state() instanceof LocalState.In in
                 ? in.warning().text()
@@ -177,10 +179,11 @@ public final class ActionOutcomes {
 
     private static LocalResource recovered(NodeStep step, LocalResource local, ActionResult result) {
         var check = local.state() instanceof LocalState.Failed failed ? failed.action() : Action.QUICK_CHECK;
-        var reason = result.reason() + "; " + check.word() + " before that: "
+        var warning = result.warning().isEmpty() ? "" : result.warning() + "; ";
+        var reason = warning + result.reason() + "; " + check.word() + " before that: "
                 + local.state().reason();
         return switch (result.outcome()) {
-            case OK -> RecoveredService.of(step, local);
+            case OK -> RecoveredService.of(step, local, result.warning());
             case POSTPONED -> local.idle();
             case CANCELLED -> RecoveredService.interrupted(step, local, "recover was cancelled");
             case UNSUPPORTED ->

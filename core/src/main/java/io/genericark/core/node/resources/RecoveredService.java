@@ -16,15 +16,15 @@ final class RecoveredService {
     private RecoveredService() {}
 
     /** The wait ends with the timeout of the recover at the latest. */
-    static LocalResource of(NodeStep step, LocalResource local) {
+    static LocalResource of(NodeStep step, LocalResource local, String warning) {
         var running = local.running();
         var until = running == null ? step.now : Math.min(running.deadlineNanos(), step.now + GRACE_NANOS);
-        return local.with(new LocalState.Recovered(until, step.now, "recovered on the same node; verifying"));
+        return local.with(new LocalState.Recovered(until, step.now, "recovered on the same node; verifying", warning));
     }
 
     /** After a recover that was cut short, one check decides. */
     static LocalResource interrupted(NodeStep step, LocalResource local, String why) {
-        return local.with(new LocalState.Recovered(step.now, step.now, why));
+        return local.with(new LocalState.Recovered(step.now, step.now, why, ""));
     }
 
     /** @param failed the resource with this failed check counted */
@@ -34,6 +34,6 @@ final class RecoveredService {
             return failed.failed(Action.QUICK_CHECK, why + " (recover did not help)");
         }
         var next = Math.min(step.now + PAUSE_NANOS, recovered.untilNanos());
-        return local.with(new LocalState.Recovered(recovered.untilNanos(), next, recovered.reason()), local.streak());
+        return local.with(new LocalState.Recovered(recovered.untilNanos(), next, recovered.reason(), recovered.warning()), local.streak());
     }
 }

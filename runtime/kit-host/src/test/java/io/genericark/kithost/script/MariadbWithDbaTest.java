@@ -51,6 +51,7 @@ class MariadbWithDbaTest extends MariadbReplicas {
         set.awaitFollowing(C);
 
         server(C).ask("insert into shop.numbers values (-2)");
+        assertThatThrownBy(() -> set.prepareMove(C)).hasMessageContaining("a client has written to it");
         load.during(server(A)::inserts, () -> kit.remove(set.on(A)));
         assertThat(set.position(C)).as("it is still a witness").isEqualTo(set.position(A));
         set.choose(C, set.position(C), 1);
@@ -174,6 +175,64 @@ class MariadbWithDbaTest extends MariadbReplicas {
         Process backup = server(node).begin("backup stage start; backup stage block_commit; do sleep(3600); do 0");
         patiently().until(() -> sessions(node, "state = 'User sleep'") > 0);
         return backup;
+    }
+
+    @Test
+    void aBackupALongWriteOrADelayRefusesAMove() throws Exception {
+        begin(1, A, B);
+        server(A).ask("insert into shop.numbers values (1)");
+        Process reader = server(A).begin("select sleep(3600)");
+        for (String node : List.of(A, B)) {
+            set.prepareMove(node);
+            Process backup = server(node).begin("backup stage start; do sleep(3599); do 0");
+            patiently().until(() -> sessions(node, "info = 'do sleep(3599)'") > 0);
+            assertThatThrownBy(() -> set.prepareMove(node)).hasMessageContaining("a backup is running");
+            backup.destroyForcibly();
+            patiently().until(() -> sessions(node, "info = 'do sleep(3599)'") == 0);
+        }
+        server(B).ask("stop slave; change master to master_delay = 3600; start slave");
+        set.follow(B);
+        server(A).ask("insert into shop.numbers values (2)");
+        Process update = server(A).begin("update shop.numbers set n = -n where sleep(3600) = 0");
+
+        assertThatThrownBy(() -> set.prepareMove(B)).hasMessageContainingAll("has not applied", "master_delay");
+        patiently().until(() -> sessions(A, "info like 'update%' and time >= 10") > 0);
+        assertThatThrownBy(() -> set.prepareMove(A)).hasMessageContainingAll("running UPDATE", "KILL");
+
+        assertThat(List.of(reader, update)).allMatch(Process::isAlive);
+    }
+
+    @Test
+    void aReplicaWithAFullDiskIsStillAWitness() throws Exception {
+        Path disk = Files.createDirectory(root.resolve("small"));
+        Services.needRoot();
+        Services.run("root", List.of("mount", "-t", "tmpfs", "-o", "size=200m,mode=755", "tmpfs", disk.toString()));
+        try {
+            define(A, B, C);
+            servers.put(B, new MariadbServer(disk.resolve(B)));
+            create(1, B, C);
+            load.during(server(A)::inserts, () -> {});
+            set.awaitFollowing(B, C);
+            Position received = set.lead().position();
+            Services.run("root", List.of("sh", "-c", "! cat /dev/zero > \"$0\"/filler", disk.toString()));
+            server(A)
+                    .ask(
+                            "create table shop.texts as select repeat('x', 100000) as words; insert into shop.numbers values (-1)");
+            assertThatThrownBy(() -> set.follow(B)).hasMessageContaining("is full");
+            set.awaitFollowing(C);
+            set.kill(A);
+
+            assertThat(set.position(B).offset())
+                    .isBetween(received.offset(), set.position(C).offset() - 1);
+
+            assertThat(set.warnings(B)).singleElement().asString().contains("was killed", "is full");
+            set.promote(C, 1);
+            Files.delete(disk.resolve("filler"));
+            settle(C, B);
+        } finally {
+            set.killAll();
+            Services.run("root", List.of("umount", "--lazy", disk.toString()));
+        }
     }
 
     @Test

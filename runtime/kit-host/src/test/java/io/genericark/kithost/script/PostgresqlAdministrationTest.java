@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.genericark.api.ContractContext;
+import io.genericark.api.MovePreparation.Side;
 import io.genericark.api.Preflight;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,12 +74,13 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
         a.ask("select pg_create_physical_replication_slot('barman', true)");
         assertThat(((Preflight) kit).preflight(a.context()).toString())
                 .contains("loses these replication slots: barman, cdc");
-        ContractContext remove = a.context();
+        ContractContext move = a.context();
 
-        kit.remove(remove);
+        ReplicaSet.prepareMove(kit, move, Side.OWNER);
+        kit.remove(a.context());
         promote(b);
 
-        assertThat(remove.warnings()).singleElement().asString().contains("barman, cdc");
+        assertThat(move.warnings()).singleElement().asString().contains("barman, cdc");
         assertThat(a.follow().warnings()).singleElement().asString().contains("removed: barman, cdc");
         assertThat(a.ask(SLOTS)).isEmpty();
 
@@ -152,22 +153,45 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
     }
 
     @Test
-    void aCheckpointPrecedesTheShutdownAndAKillIsReported() throws Exception {
+    void aMoveBeginsWithACheckpointAndAKillIsReported() throws Exception {
         Node a = new Node("node-a");
         begin(a);
-        a.ask("checkpoint");
-        int before = Files.readString(a.own.resolve("server.log")).length();
-        kit.remove(a.context());
-        assertThat(Files.readString(a.own.resolve("server.log")).substring(before))
-                .containsSubsequence("checkpoint complete", "received fast shutdown request");
+        a.ask("checkpoint; insert into t values (1)");
+        String written = a.ask("select pg_current_wal_lsn()");
 
-        promote(a);
+        ReplicaSet.prepareMove(kit, a.context(), Side.OWNER);
+
+        assertThat(a.ask("select redo_lsn >= '" + written + "' from pg_control_checkpoint()"))
+                .isEqualTo("t");
         Services.freeze(a.postmaster());
-        floor = Optional.of(a.position());
-        term++;
-        ContractContext restore = a.context();
-        kit.restore(restore);
-        assertThat(restore.warnings()).singleElement().asString().contains("was killed");
+        ContractContext position = a.context();
+        replicable.position(position);
+        assertThat(position.warnings()).singleElement().asString().contains("was killed");
+    }
+
+    @Test
+    void aLongWriteADelayOrABackupRefusesAMove() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        ReplicaSet.prepareMove(kit, b.context(), Side.TARGET);
+        b.set("recovery_min_apply_delay = '1h'");
+        b.awaitAnswer("show recovery_min_apply_delay", "1h");
+        a.hold("insert into t values (1)");
+        waitFor(a, b);
+        a.ask("insert into t values (2)");
+
+        assertThatThrownBy(() -> ReplicaSet.prepareMove(kit, b.context(), Side.TARGET))
+                .hasMessageContainingAll("has not applied", "recovery_min_apply_delay");
+        assertThatThrownBy(() -> ReplicaSet.prepareMove(kit, a.context(), Side.OWNER))
+                .hasMessageContainingAll("running INSERT", "pg_terminate_backend");
+
+        String backup =
+                program("pg_basebackup") + " -h %s -p %d -t blackhole -X none -c fast -r 32k".formatted(b.home, b.port);
+        sessions.add(new ProcessBuilder("setpriv", "--reuid", USER, "sh", "-c", "exec " + backup).start());
+        b.awaitAnswer("select count(*) from pg_stat_progress_basebackup", "1");
+        assertThatThrownBy(() -> ReplicaSet.prepareMove(kit, b.context(), Side.TARGET))
+                .hasMessageContaining("a base backup");
     }
 
     @Test

@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.KitContext;
+import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.Ownership;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Acknowledgers;
 import io.genericark.api.Replicable.Position;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the actions of a replicated resource as its nodes would, and tells the kit what the cluster's log would hold. */
 final class ReplicaSet {
@@ -49,18 +53,32 @@ final class ReplicaSet {
         long began = System.nanoTime();
         return (KitContext) Proxy.newProxyInstance(
                 KitContext.class.getClassLoader(), new Class<?>[] {KitContext.class}, (_, method, arguments) -> {
-                    try {
-                        return switch (method.getName()) {
-                            case "ownership" -> ownership;
-                            case "replication" -> replication;
-                            case "timeLeft" ->
-                                Duration.ofNanos(Math.max(0, ctx.timeLeft().toNanos() - (System.nanoTime() - began)));
-                            default -> method.invoke(ctx, arguments);
-                        };
-                    } catch (InvocationTargetException e) {
-                        throw Objects.requireNonNull(e.getCause());
-                    }
+                    return switch (method.getName()) {
+                        case "ownership" -> ownership;
+                        case "replication" -> replication;
+                        case "timeLeft" ->
+                            Duration.ofNanos(Math.max(0, ctx.timeLeft().toNanos() - (System.nanoTime() - began)));
+                        default -> invoke(ctx, method, arguments);
+                    };
                 });
+    }
+
+    /** Calls prepareMove. */
+    static void prepareMove(RecoveryKit kit, KitContext ctx, MovePreparation.Side side) throws KitException {
+        ((MovePreparation) kit).prepareMove((KitContext) Proxy.newProxyInstance(
+                KitContext.class.getClassLoader(),
+                new Class<?>[] {KitContext.class},
+                (_, method, arguments) -> method.getName().equals("move")
+                        ? Optional.of(new MovePreparation.Move(side, "peer"))
+                        : invoke(ctx, method, arguments)));
+    }
+
+    private static @Nullable Object invoke(KitContext ctx, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(ctx, arguments);
+        } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
     }
 
     /** Runs the release steps of these actions, as the guard does. */
@@ -179,6 +197,13 @@ final class ReplicaSet {
         for (String node : standbys) {
             replicable(node).follow(on(node));
         }
+    }
+
+    void prepareMove(String node) throws Exception {
+        prepareMove(
+                kitOf(node),
+                on(node),
+                owner.orElseThrow().equals(node) ? MovePreparation.Side.OWNER : MovePreparation.Side.TARGET);
     }
 
     void rebuild(String node) throws Exception {

@@ -11,6 +11,7 @@ import io.genericark.core.replica.ReplicaResult;
 import io.genericark.core.state.ClusterState;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.node.common.NodeContext;
+import io.genericark.node.execution.KitDiagnostics;
 import io.genericark.node.execution.KitHosts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,6 +135,10 @@ public final class Replicas implements AutoCloseable {
                         ReplicaActions.of(start.duty()).word(),
                         reason);
             }
+            var warning = finished == null ? "" : KitDiagnostics.cut(finished.warning());
+            if (!warning.isEmpty() && !warning.equals(reconciler.problem()) && !(start.duty() instanceof Duty.Lead)) {
+                reportAtOnce(problem(resource.tag(), start.duty(), warning));
+            }
             reconciler.finished(result, node.clocks().bootNanos());
         }));
     }
@@ -153,13 +159,25 @@ public final class Replicas implements AutoCloseable {
         var problems = new ArrayList<Diagnostic>();
         reconcilers.forEach((tag, reconciler) -> {
             if (!reconciler.problem().isEmpty() && !(reconciler.duty() instanceof Duty.Report)) {
-                problems.add(Diagnostic.warning(
-                        ReplicaActions.of(reconciler.duty()).word() + " of " + tag + " needs attention",
-                        reconciler.problem(),
-                        Diagnostic.hasAdvice(reconciler.problem()) ? "" : "ark logs --tag " + tag));
+                problems.add(problem(tag, reconciler.duty(), reconciler.problem()));
             }
         });
         return problems;
+    }
+
+    /** A warning, such as that of a killed server, must become an event even if the next action has none. */
+    private void reportAtOnce(Diagnostic warning) {
+        var others = problems().stream().filter(each -> !each.isAbout(warning));
+        node.problems()
+                .report("replicas", Stream.concat(others, Stream.of(warning)).toList());
+        node.problems().tellWhatIsNew();
+    }
+
+    private static Diagnostic problem(Tag tag, Duty duty, String text) {
+        return Diagnostic.warning(
+                ReplicaActions.of(duty).word() + " of " + tag + " needs attention",
+                text,
+                Diagnostic.hasAdvice(text) ? "" : "ark logs --tag " + tag);
     }
 
     @Override
