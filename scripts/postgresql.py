@@ -12,7 +12,7 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/move.py          the checkpoint and the refusals before a planned move
   ark_postgresql/history.py         timelines and their terms
   ark_postgresql/slots.py           replication slots
-  ark_postgresql/members.py       the member resources of 0.2.0; a copy without them can omit this file
+  ark_postgresql/members.py       the member resources of 0.2.0
 """
 
 from __future__ import annotations

@@ -11,10 +11,6 @@ import json
 
 from ark_postgresql.wal import lsn
 
-TYPE_CHECKING = False  # GraalPy takes long to import typing
-if TYPE_CHECKING:
-    from ark_database.common import DataDirectory
-
 # The timeline of a primary, and the text of its history file.
 HISTORY = """select json_build_array(timeline, pg_read_file('pg_wal/' || timeline || '.history', 0, 1 << 24, true))
   from substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) as timeline"""
@@ -68,18 +64,12 @@ class History:
 class Terms:
     """The file DATA.ark/terms. Data of 0.3.0 and earlier has none."""
 
-    def __init__(self, directory: DataDirectory) -> None:
-        self.directory = directory
-        self.path = f'{directory.own}/terms'
-        saved = json.loads(directory.read(self.path) or '{}')
+    def __init__(self, text: str) -> None:
+        saved = json.loads(text or '{}')
         self.identity: str = saved.get('identity', '')
         self.term: int | None = saved.get('term')  # the cluster's, when the file was written
         self.promoted_from: int | None = saved.get('promoted_from')  # the timeline that this node was about to leave in that term
         self.known = {(timeline, parent, at): term for timeline, parent, at, term in saved.get('promotions', [])}
-
-    def save(self, identity: str, history: History, term: int, promoted_from: int | None = None) -> None:
-        promotions = [[*each.place, each.term] for each in history.promotions]
-        self.directory.write(self.path, json.dumps({'identity': identity, 'term': term, 'promoted_from': promoted_from, 'promotions': promotions}))
 
     def complete(self, identity: str, history: History, was_primary: bool) -> bool:
         """Puts the terms into a copy's history. False if the copy has received a timeline whose term it was never told."""
@@ -93,3 +83,8 @@ class Terms:
             is_recorded = is_mine and last.parent == self.promoted_from  # otherwise it was promoted by hand, or by an older kit
             last.term = max(self.term or 0, history.term()) if is_recorded else history.term()
         return not is_mine or not last or last.term is not None or last.place in known
+
+
+def terms_text(identity: str, history: History, term: int, promoted_from: int | None = None) -> str:
+    promotions = [[*each.place, each.term] for each in history.promotions]
+    return json.dumps({'identity': identity, 'term': term, 'promoted_from': promoted_from, 'promotions': promotions})

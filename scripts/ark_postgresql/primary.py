@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from ark_database.common import health, healthy
-from ark_postgresql.history import HISTORY, TERM, History, Terms
+from ark_postgresql.history import HISTORY, TERM, History, Terms, terms_text
 from ark_postgresql.replicated import Disk, Replicated
 from ark_postgresql.server import quoted, row_of
 from ark_postgresql.slots import LOCAL_SLOTS, UNUSED_SLOT, fingerprint, slot
@@ -67,8 +67,8 @@ class Primary(Replicated):
         self.let_go()
         status = self.running()
         if status and not status.in_recovery:
-            if Terms(self).promoted_from:  # the last restore was interrupted
-                self.record_term(self.must('read the history', self.ask(HISTORY, self.place())))
+            if (terms := self.terms()).promoted_from:  # the last restore was interrupted
+                self.record_term(terms, self.must('read the history', self.ask(HISTORY, self.place())))
             self.apply_settings()
             return
         if self.cluster.create and not self.initialised():
@@ -82,8 +82,9 @@ class Primary(Replicated):
         if standby and disk.strays:  # it would record a descent from a timeline that it has not reached
             self.halt()
             standby = None
-        self.prepare(disk, standby)
-        if self.promote():
+        intent = terms_text(disk.identity, disk.history, self.cluster.term, promoted_from=disk.history.timeline)
+        self.prepare(disk, standby, intent)
+        if self.promote(Terms(intent)):
             if not standby:
                 self.make_slots()
         elif standby:  # as when the former primary had a higher max_connections
@@ -101,14 +102,14 @@ class Primary(Replicated):
                                                 '--data-checksums', '--encoding=UTF8', '--locale=C.UTF-8'))
         self.must(f'move {new} to {self.data}', self.in_parent('mv', '-T', new, self.data))
 
-    def prepare(self, disk: Disk, standby: Status | None) -> None:
+    def prepare(self, disk: Disk, standby: Status | None, terms: str) -> None:
         """Afterwards a standby runs with the settings of the primary."""
         self.take_over()
         self.ctx.gate()
         if not standby:
             self.prepare_start()
         self.reset_settings('synchronous_standby_names|primary_conninfo')  # ALTER SYSTEM must not decide these
-        Terms(self).save(disk.identity, disk.history, self.cluster.term, promoted_from=disk.history.timeline)
+        self.write(self.terms_file, terms)
         self.must('record the term', self.as_user('sh', '-ec', PREPARE, 'sh', self.history_file(disk.history.timeline),
                                                   f'{TERM}{self.cluster.term}', self.claim))
         if self.acknowledgers():
@@ -130,7 +131,7 @@ class Primary(Replicated):
             from unnest(array[{slots}]::name[]) as name where name not in (select slot_name from pg_replication_slots)""")
         return answer.rpartition('|')[0]
 
-    def promote(self) -> bool:
+    def promote(self, terms: Terms) -> bool:
         """Returns when the server accepts writes, or with false when it has ended."""
         is_asked, pause = False, 10
         while self.alive():
@@ -142,7 +143,7 @@ class Primary(Replicated):
             self.ctx.sleep(pause)
             row, error = self.query(f'select ({HISTORY}) where not pg_is_in_recovery()')
             if any(row):
-                self.record_term('|'.join(row))
+                self.record_term(terms, '|'.join(row))
                 return True
             if error and self.readiness() == 0:  # it accepts sessions, though not that of this kit
                 self.status()
@@ -151,20 +152,20 @@ class Primary(Replicated):
                 self.query(UNBLOCK)
         return False
 
-    def record_term(self, answer: str) -> None:
+    def record_term(self, terms: Terms, answer: str) -> None:
         """Completes DATA.ark/terms from the answer to HISTORY, and the history file, from which standbys learn the terms."""
         timeline, text = json.loads(answer)
-        history, terms = History(int(timeline, 16), text or ''), Terms(self)
+        history = History(int(timeline, 16), text or '')
         as_written = history.text()
         terms.complete(terms.identity, history, was_primary=True)
         if history.text() != as_written:
             self.write(self.history_file(history.timeline), history.text())
-        terms.save(terms.identity, history, self.cluster.term)
+        self.write(self.terms_file, terms_text(terms.identity, history, self.cluster.term))
 
     def remove(self) -> None:
         if self.is_demoted():
             return
-        self.stop()
+        self.shut_down_in_time()
         self.release()
 
     def local_slots(self) -> str:
@@ -188,6 +189,8 @@ class Primary(Replicated):
         self.start()
 
     def quick_check(self) -> HealthWords:
+        if self.is_demoted() and not self.alive():  # as after each remove, while clients wait
+            return health('failed', 'PostgreSQL does not run')
         row, verdict = self.examine(self.status_query())
         if verdict:
             return verdict

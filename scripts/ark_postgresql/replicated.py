@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from ark_database.common import last_line
 from ark_postgresql.history import History, Terms
-from ark_postgresql.repair import Repairable
+from ark_postgresql.repair import Repairable, control_values
 from ark_postgresql.server import HUNG_SECONDS
 from ark_postgresql.slots import slot
 from ark_postgresql.streaming import Status
@@ -24,6 +24,13 @@ LAST_RECORD = r'''xargs -0 sync -- || exit
 { "$@"; echo "exit $?"; } | awk '/^rmgr: / { last = $0 } /^exit / { code = $2 } END {
   if (sub(/^[^(]*\(rec.tot\): *[0-9]+\/ */, "", last)) { gsub(/,/, "", last); split(last, f) }
   print code, f[1], f[5], f[9] }' '''
+
+# Prints what pg_controldata ($2) says about $1, the names in pg_wal, the file $3, and the last history file. Clients may be waiting,
+# and each call takes time.
+SURVEY = r'''"$2" -D "$1"
+echo ====; ls "$1/pg_wal/"
+echo ====; [ ! -e "$3" ] || cat "$3"
+echo ====; for last in "$1"/pg_wal/????????.history; do :; done; [ ! -e "$last" ] || cat "$last"'''
 
 # Removes the settings whose names match $2 from the file $1.
 RESET = r'''names="^[[:space:]]*($2)\>"
@@ -54,6 +61,7 @@ class Replicated(Repairable):
         self.cluster = cluster
         self.peer_user = 'ark_replicator'
         self.source: str | None = None  # the node to receive from
+        self.terms_file = f'{self.own}/terms'
         self.alone = f'{self.own}/alone'  # commits may not wait for standbys yet, whatever the configuration says
 
     def peer_password(self) -> str:
@@ -134,9 +142,7 @@ class Replicated(Repairable):
         self.ctx.gate()
         if self.alive():
             self.shut_down(HUNG_SECONDS)
-        if not self.is_demoted():
-            self.release()
-        self.end()
+        (self.end if self.is_demoted() else self.release)()
 
     def prepare_start(self) -> None:
         """Of a standby. A recovery target that a restored backup has left would stop its replay."""
@@ -162,22 +168,25 @@ class Replicated(Repairable):
             raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} ends at {lsn_text(disk.end)}, before the data is consistent')
         if not disk.knows_term:  # too low a term could get a copy promoted that lacks writes which this one has acknowledged
             raise self.ctx.KitError('BROKEN', f'it has received timeline {disk.history.timeline} before it was told its term. Next: start'
-                                              f' the last primary, or, at the risk of losing writes: rm {self.own}/terms')
+                                              f' the last primary, or, at the risk of losing writes: rm {self.terms_file}')
         return disk
 
     def on_disk(self, standby: Status | None) -> Disk:
         """Reads the WAL itself: replay may be far behind it, and a stopped server need not start."""
-        control = self.control()
+        survey = self.as_user('env', 'LC_ALL=C', 'sh', '-ec', SURVEY, 'sh', self.data, self.program('pg_controldata'), self.terms_file)
+        control = control_values(survey.stdout.partition('====\n')[0])
         if 'Bytes per WAL segment' not in control:
             raise self.ctx.KitError('BROKEN', f'pg_controldata cannot read {self.data}')
         size, oldest = int(control['Bytes per WAL segment']), int(control["Latest checkpoint's TimeLineID"])
         start = standby.replayed if standby else lsn(control['Latest checkpoint location'])
-        files = self.wal_files()
+        _, listing, terms, last_history = self.must(f'read {self.data}', survey).split('====\n', 3)
+        files = set(listing.split())
         later = {int(name[:8], 16) for name in files if name[8:] == '.history' and int(name[:8], 16) > oldest}
         for timeline in [*sorted(later, reverse=True), oldest]:
             if timeline != oldest and not any(len(name) == 24 and name.startswith(f'{timeline:08X}') for name in files):
                 continue
-            history = self.history_of(timeline)
+            is_last = f'{timeline:08X}.history' == max((name for name in files if name[8:] == '.history'), default='')
+            history = History(timeline, last_history) if is_last and timeline > 1 else self.history_of(timeline)
             fork = history.start()
             names = segments(files, timeline, max(start, fork), size)
             if not names and start > fork and start % size:
@@ -189,9 +198,12 @@ class Replicated(Repairable):
             raise self.ctx.KitError('BROKEN', f'the WAL in {self.data} lacks its last checkpoint, at {lsn_text(start)}')
         identity = control['Database system identifier']
         was_primary = control['Database cluster state'] not in ('in archive recovery', 'shut down in recovery')
-        knows_term = Terms(self).complete(identity, history, was_primary)
+        knows_term = Terms(terms).complete(identity, history, was_primary)
         strays = [each for each in later if each > timeline]
         return Disk(identity, history, end, lsn(control['Minimum recovery ending location']), strays, knows_term, was_primary)
+
+    def terms(self) -> Terms:
+        return Terms(self.read(self.terms_file))
 
     def history_file(self, timeline: int) -> str:
         return f'{self.data}/pg_wal/{timeline:08X}.history'

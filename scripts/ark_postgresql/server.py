@@ -236,11 +236,14 @@ class Server(DataDirectory):
         return not row and ('timeout expired' in error or self.readiness() == 2)
 
     def stop(self) -> None:
+        self.shut_down_in_time()
+        self.end()
+
+    def shut_down_in_time(self) -> None:
         """Cleanly, so that standbys get everything; by force when that does not end in time."""
         if self.alive():
             seconds = max(1, self.ctx.time_left() // 1000 - 15)
             self.shut_down(min(seconds, HUNG_SECONDS) if self.hung() else seconds)
-        self.end()
 
     def stop_if_hung(self) -> None:
         """Afterwards it responds, or none of its processes is left."""
@@ -253,6 +256,11 @@ class Server(DataDirectory):
 
     def shut_down(self, seconds: int) -> None:
         """PostgreSQL waits for its archiver without a limit. That gets the time between two checks, once all else is done."""
+        if [pid for pid in self.postmasters(self.user) if self.ctx.kill(pid, 'INT')]:
+            for _ in range(30):  # pg_ctl looks only every 100 ms
+                self.ctx.sleep(10)
+                if not self.ctx.exists(f'{self.data}/postmaster.pid') and not self.alive():
+                    return
         deadline, was_done = time.monotonic() + seconds, False
         while True:
             stopped = self.request_stop('fast', min(seconds, SHUTDOWN_CHECK_SECONDS))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from ark_database.common import last_line
-from ark_postgresql.history import HISTORY, History, Terms
+from ark_postgresql.history import HISTORY, History, terms_text
 from ark_postgresql.replicated import Disk, Replicated
 from ark_postgresql.server import quoted, row_of
 from ark_postgresql.slots import is_own, slot
@@ -31,7 +31,7 @@ class Standby(Replicated):
         self.let_go()
         self.take_over()
         status = self.running()
-        if status and status.source and Terms(self).term != self.cluster.term:  # it could not be promoted, so it must not count as current
+        if status and status.source and self.terms().term != self.cluster.term:  # it could not be promoted, so it must not count as current
             self.source = None
             status = self.stop_receiving(status)
             self.source = primary
@@ -80,7 +80,7 @@ class Standby(Replicated):
         if fork:
             self.await_checkpoint(primary, theirs.timeline)
             self.rewind(primary, fork)
-        Terms(self).save(disk.identity, theirs, self.cluster.term)
+        self.write(self.terms_file, terms_text(disk.identity, theirs, self.cluster.term))
         if fork:
             self.start_rewound(primary)
         else:

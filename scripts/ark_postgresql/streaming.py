@@ -141,7 +141,9 @@ class Streaming(Server):
         self.ctx.let_go(self.release_step())
 
     def release(self) -> None:
-        self.must('end PostgreSQL', self.ctx.exec(self.release_step()))
+        """Afterwards none of its processes is left."""
+        if self.must('end PostgreSQL', self.ctx.exec(self.release_step())):
+            self.end()
 
     def demote(self) -> None:
         """From now on it starts as a standby."""

@@ -17,6 +17,8 @@ FIGURES = (
     ("switchover: no writes, ms", "move", "outage_ms"),
     ("switchover: the standby follows after, ms", "move", "follow_ms"),
     ("switchover: acknowledged rows lost", "move", "lost"),
+    ("with 1 GB of dirty buffers: no writes, ms", "dirty", "outage_ms"),
+    ("with 1 GB of dirty buffers: rows lost", "dirty", "lost"),
     ("load of the machine", "crash", "load"),
 )
 
@@ -28,7 +30,7 @@ def main(work: pathlib.Path, is_synchronous: bool) -> int:
         found = [list(values(work, system, test, column)) for system in SYSTEMS]
         if any(found):
             print(f"{title:44}", *(f"{spread(each):26}" for each in found))
-        if math.inf in found[0] or (column == "lost" and any(found[0]) and (is_synchronous or test == "move")):
+        if math.inf in found[0] or (column == "lost" and any(found[0]) and (is_synchronous or test != "crash")):
             correct = False
     if not correct:
         print("ark: NO successor, a standby that does NOT follow, or LOST rows")

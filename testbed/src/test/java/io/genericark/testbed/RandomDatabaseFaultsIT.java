@@ -1,7 +1,6 @@
 package io.genericark.testbed;
 
 import static io.genericark.testbed.ScriptCluster.NODES;
-import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,13 +81,9 @@ class RandomDatabaseFaultsIT {
         try (database;
                 var cluster = database.cluster) {
             try {
-                for (var node : NODES) {
-                    cluster.node(node).configureToo("ark.standby.interval = 1 m");
-                }
                 database.inserts.pause = Duration.ofMillis(250);
                 cluster.start();
                 database.create();
-                cluster.node(A).ark("resource", "set", DB.value(), "--policy", "check-interval=4s");
                 disturb(database);
             } catch (Exception | AssertionError e) {
                 System.err.println(database.logs());

@@ -37,6 +37,9 @@ abstract class ReplicatedDatabase implements AutoCloseable {
         this.nodes = nodes;
         this.tag = tag;
         this.servers = servers;
+        for (var node : nodes) { // each check of a standby starts programs
+            cluster.node(node).configureToo("ark.standby.interval = 20 s");
+        }
         links = new DatabaseLinks(nodes, servers::port);
         inserts = new AcknowledgedInserts(servers::insert);
     }
@@ -48,6 +51,7 @@ abstract class ReplicatedDatabase implements AutoCloseable {
     void create() throws Exception {
         define();
         set(SYNCHRONOUS);
+        cluster.node(A).ark("resource", "set", tag.value(), "--policy", "check-interval=3s");
         cluster.restore(tag, A);
         awaitProtected(A);
         begin();

@@ -76,14 +76,14 @@ class ShippedKitsTest {
     }
 
     @Test
-    void aCopyOfADatabaseKitIsSmallEnoughToBePushed() throws IOException {
+    void aCopyOfADatabaseKitCanBePushedWithRoomForChanges() throws IOException {
         for (var name : List.of("postgresql.py", "mariadb.py")) {
             var kit = SampleKits.DIRECTORY.resolve(name);
             long bytes = Files.size(kit);
             for (var helper : PythonImports.of(kit)) {
                 bytes += Files.size(helper);
             }
-            assertThat(bytes).as(name).isLessThanOrEqualTo(PushRules.LARGEST_KIT);
+            assertThat(bytes).as(name).isLessThanOrEqualTo(PushRules.LARGEST_KIT - 8 * 1024);
         }
     }
 
