@@ -93,7 +93,8 @@ final class TestNode {
     void configure(String shared) throws IOException {
         Files.createDirectories(home.resolve("scripts"));
         Files.createDirectories(home.resolve("plugins"));
-        var pythonUnlessShared = "ark.kits.python = " + (id.equals(TestCluster.B) ? "system" : "auto") + "\n";
+        var python = System.getProperty("ark.python", id.equals(TestCluster.B) ? "system" : "auto");
+        var pythonUnlessShared = "ark.kits.python = " + python + "\n";
         Files.writeString(home.resolve("node.conf"), pythonUnlessShared + shared + """
                 ark.node { name = %s, state-dir = state, run-dir = run }
                 ark.guard.log-file = guard.log
