@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ark_database.common import LONG_SECONDS
-from ark_postgresql.primary import Primary
+from ark_postgresql.replicated import Replicated
 
 # The oldest base backup or long write. Names a statement by its first word only, because the rest may be confidential.
 LONG_WORK = f"""select pid, extract(epoch from now() - coalesce(query_start, backend_start))::int,
@@ -13,13 +13,11 @@ LONG_WORK = f"""select pid, extract(epoch from now() - coalesce(query_start, bac
     and query_start < now() - interval '{LONG_SECONDS} s') order by 2 desc limit 1"""
 
 
-class Move(Primary):
+class Move(Replicated):
     """A primary that does not answer refuses nothing."""
 
     def prepare_owner(self) -> None:
         self.refuse_long_work()
-        if slots := self.local_slots():
-            self.ctx.warn(f'these replication slots do not move with the primary: {slots}. Next: create them on the new primary')
         self.checkpoint(self.ctx.time_left() // 2)
 
     def prepare_target(self) -> None:

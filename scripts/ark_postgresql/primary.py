@@ -165,6 +165,8 @@ class Primary(Replicated):
     def remove(self) -> None:
         if self.is_demoted():
             return
+        if self.alive() and (slots := self.local_slots()):  # a warning of prepare_move would be no event
+            self.ctx.warn(f'these replication slots do not move with the primary: {slots}. Next, if it moves: create them on the new primary')
         self.shut_down_in_time()
         self.release()
 

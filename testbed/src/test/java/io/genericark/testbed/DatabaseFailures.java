@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
+import io.genericark.core.kit.KitOverride;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
 import io.genericark.process.Signals;
@@ -214,7 +215,7 @@ abstract class DatabaseFailures<D extends ReplicatedDatabase, S extends Database
         database.isolate(A);
         writeMoreThanMayBeLost();
 
-        accepted(cluster.node(A), new Command.Switchover(database.tag, B, "the test wants it"));
+        accepted(cluster.node(A), new Command.Switchover(database.tag, B, "the test wants it", KitOverride.KITS));
 
         assertThat(database.awaitSuccessor(term)).isEqualTo(A);
         database.links.repair();

@@ -165,7 +165,8 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
 
         cluster.switchover(PG, B);
 
-        awaitAnswer(cluster.node(C), "events", "do not move with the primary: barman", "were removed: barman");
+        awaitAnswer(cluster.node(C), "events", "do not move with the primary: barman");
+        awaitAnswer(cluster.node(C), "events", "were removed: barman");
     }
 
     @Test

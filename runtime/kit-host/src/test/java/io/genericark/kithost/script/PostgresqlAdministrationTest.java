@@ -74,13 +74,12 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
         a.ask("select pg_create_physical_replication_slot('barman', true)");
         assertThat(((Preflight) kit).preflight(a.context()).toString())
                 .contains("loses these replication slots: barman, cdc");
-        ContractContext move = a.context();
+        ContractContext remove = a.context();
 
-        ReplicaSet.prepareMove(kit, move, Side.OWNER);
-        kit.remove(a.context());
+        kit.remove(remove);
         promote(b);
 
-        assertThat(move.warnings()).singleElement().asString().contains("barman, cdc");
+        assertThat(remove.warnings()).singleElement().asString().contains("barman, cdc");
         assertThat(a.follow().warnings()).singleElement().asString().contains("removed: barman, cdc");
         assertThat(a.ask(SLOTS)).isEmpty();
 
