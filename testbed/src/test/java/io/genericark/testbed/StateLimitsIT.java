@@ -111,7 +111,7 @@ class StateLimitsIT {
                 assertThat(a.ark("cluster", "export").length()).isGreaterThan(OVERSIZED * LENGTH);
                 assertRefused(a, create("one-more", SampleService.KIT, 1), "at most 1048576");
                 assertThat(a.ark("node", "set", "node-b", "site=x")).contains("node-b");
-                assertThat(a.ark("resource", "delete", "r0", "--yes")).contains("r0 deleted");
+                assertThat(a.ark("resource", "delete", "r0")).contains("r0 deleted");
                 for (var i = 1; i < OVERSIZED; i++) {
                     accepted(a, new Command.DeleteResource(new Tag("r" + i)));
                 }
