@@ -103,7 +103,7 @@ record Commands(List<String> before, List<Path> directories) {
                 throw cutOff(
                         call, program + " did not finish within " + call.limit().toMillis() + " ms");
             }
-            return new Ended(process.exitValue(), whole(out), whole(err));
+            return new Ended(process.exitValue(), whole(out, call), whole(err, call));
         } catch (TimeoutException e) {
             throw cutOff(call, program + " finished, but a process that it started is still writing output");
         } catch (InterruptedException e) {
@@ -155,9 +155,10 @@ record Commands(List<String> before, List<Path> directories) {
         return task;
     }
 
-    private static String whole(FutureTask<String> output)
+    /** On a busy machine, the thread that reads may need as long as the command. */
+    private static String whole(FutureTask<String> output, Call call)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return output.get(GRACE.toNanos(), TimeUnit.NANOSECONDS);
+        return output.get(call.limit().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private static KitException cutOff(Call call, String why) {
