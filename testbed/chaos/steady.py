@@ -80,7 +80,6 @@ def main() -> int:
         for node in cluster.nodes:
             node.launcher = overload.ORDINARY_PRIORITY if is_overload else ()
         cluster.start()
-        cluster.order(cluster.nodes[0], "cluster upgrade --yes")  # slow nodes may have formed the cluster at an earlier format level
         cluster.insist("cluster set timing lease=10s")
         passed, figures = overload.survive(cluster, minutes, options.loops) if is_overload else stay(cluster, options.condition, options.measure, minutes)
 

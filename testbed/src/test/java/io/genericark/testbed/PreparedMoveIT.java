@@ -6,12 +6,10 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.codec.FormatLevels;
-import io.genericark.core.command.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,8 +39,7 @@ class PreparedMoveIT {
             cluster.withTails(() -> {
                 cluster.heal();
                 var owner = cluster.node(A);
-                // a cluster that forms slowly keeps the first format level
-                owner.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
+                eventually().until(() -> owner.snapshot().state().formatLevel() == FormatLevels.NEWEST);
                 var tag = cluster.tag().value();
                 String[] switchover = {"switchover", tag, "--to", "node-b", "--yes"};
 

@@ -36,6 +36,8 @@ final class FirstCommand {
     private final Executor own;
     private boolean asked;
     private OptionalLong sinceNanos = OptionalLong.empty();
+    /** When this node first submitted the first command. */
+    private long formingMillis = Long.MAX_VALUE;
 
     /** @param own the thread that this object belongs to */
     FirstCommand(
@@ -84,19 +86,29 @@ final class FirstCommand {
             }
             // perhaps the log is an old one that was not read yet: every node of it must be able to read this
             var oldest = ClusterState.FIRST_FORMAT_LEVEL;
+            formingMillis = Math.min(formingMillis, System.currentTimeMillis());
             submit(
                     new Command.Form(
                             settings.cluster(), settings.timing(), settings.members(), epoch.getAsLong(), oldest),
-                    outcome -> formed(outcome, store));
+                    outcome -> complete(outcome instanceof SubmitResult.Accepted, store));
         } else {
-            addStore(store);
+            complete(isNew(replicatedState.state(), formingMillis), store);
         }
     }
 
-    /** A cluster that was formed just now has the newest format that all its nodes read. */
-    private void formed(@Nullable SubmitResult outcome, Optional<String> store) {
+    /** Whether the cluster was formed since that time and still has its first format. An answer can be lost, so the state must tell. */
+    static boolean isNew(ClusterState state, long sinceMillis) {
+        var events = state.events();
+        return state.formatLevel() == ClusterState.FIRST_FORMAT_LEVEL
+                && !events.isEmpty()
+                && events.size() < ClusterState.EVENTS_KEPT
+                && events.getFirst().atMillis() >= sinceMillis;
+    }
+
+    /** A new cluster gets the newest format that all its nodes read, and then its store. */
+    private void complete(boolean isNew, Optional<String> store) {
         var level = commonLevel();
-        if (outcome instanceof SubmitResult.Accepted && level > FormatLevels.OLDEST) {
+        if (isNew && level > FormatLevels.OLDEST) {
             submit(Command.FinishUpgrade.ofNewCluster(level), raised -> addStore(store));
         } else {
             addStore(store);
