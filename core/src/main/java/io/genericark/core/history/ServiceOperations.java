@@ -82,7 +82,7 @@ final class ServiceOperations {
 
     private static boolean isAbandoned(Placement before, Placement now) {
         return preparing(before)
-                .filter(move -> now.phase() == Phase.PLACED && now.epoch() == before.epoch()
+                .filter(move -> (now.phase() == Phase.PLACED && now.epoch() == before.epoch())
                         ? preparing(now)
                                 .filter(next -> next.kind() == move.kind())
                                 .isEmpty()

@@ -97,18 +97,18 @@ public final class KitHostRestarts {
 
     /** What the node reports to the cluster. An ordinary replacement is no problem. */
     public Optional<Diagnostic> problem(NodeId self, long now) {
-        String why;
+        Message why;
         if (doesNotStart()) {
-            why = "it does not start: " + reason;
+            why = Message.of("it does not start: {}", reason);
         } else if (earlyEnds >= MOST_EARLY_ENDS && !isProven(now)) {
-            why = "it keeps ending: " + reason;
+            why = Message.of("it keeps ending: {}", reason);
         } else if (readyNanos == NEVER && wantedNanos <= now - PROVEN_NANOS) {
-            why = "it has not loaded its kits for more than a minute";
+            why = Message.of("it has not loaded its kits for more than a minute");
         } else {
             return Optional.empty();
         }
         var next = "ark logs --node " + self + "; check the load, the free memory and ark.kit-host in ark.conf there";
-        return Optional.of(Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), why, next))
+        return Optional.of(Diagnostic.error(Message.of(MessageCode.KIT_HOST_DOWN), why.text(), next))
                 .filter(_ -> safeguards.contains(Safeguard.KIT_HOST_FAILURE_IS_REPORTED));
     }
 }

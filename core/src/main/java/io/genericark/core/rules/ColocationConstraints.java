@@ -172,11 +172,12 @@ public final class ColocationConstraints {
                     && !other.key().equals(hierarchy.key())
                     && reasonToLeave(state, other, owner).isEmpty()
                     && reasonToLeave(trial.state(), other, owner).isPresent()) {
-                var next = newOwner.apply(trial.state(), other).map(trial::node);
+                var next = newOwner.apply(trial.state(), other).map(trial::node).orElse(null);
                 trial.placement(
                         other,
-                        p -> next.map(node -> p.placed(node.id(), node.incarnation(), p.epoch(), p.cause(), 0))
-                                .orElseGet(() -> p.out(p.cause(), 0)));
+                        p -> next == null
+                                ? p.out(p.cause(), 0)
+                                : p.placed(next.id(), next.incarnation(), p.epoch(), p.cause(), 0));
             }
         }
     }

@@ -243,8 +243,8 @@ public final class PlannedMoves {
                 tx.index,
                 neighbours,
                 awaited,
-                earlier.map(PlannedMove::refusals).orElseGet(TreeMap::new),
-                earlier.map(PlannedMove::skipped).orElseGet(TreeMap::new),
+                earlier.isEmpty() ? new TreeMap<>() : earlier.get().refusals(),
+                earlier.isEmpty() ? new TreeMap<>() : earlier.get().skipped(),
                 earlier.map(PlannedMove::retries).orElse(0));
         tx.placement(hierarchy, p -> p.planning(move));
         if (move.retries() == 0) {

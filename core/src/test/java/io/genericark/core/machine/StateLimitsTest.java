@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -154,7 +155,8 @@ class StateLimitsTest {
 
     @Test
     void theManualHasEveryLimit() throws IOException {
-        var page = Files.readString(Path.of(System.getProperty("ark.root", ".."), "docs/reference/limits.md"));
+        var page = Files.readString(
+                Path.of(Objects.requireNonNull(System.getProperty("ark.root")), "docs/reference/limits.md"));
         var numbers = new ArrayList<Number>(List.of(
                 ReportLimits.LONGEST_TEXT,
                 ReportLimits.ALL_REPORTS,

@@ -431,7 +431,7 @@ class ElectionsTest {
     private void accept(Command command) {
         assertThat(apply(command).refusal()).isNull();
         state.placementOf(DB).preparing().ifPresent(move -> {
-            var node = move.awaited().firstEntry();
+            var node = move.awaited().entrySet().iterator().next();
             accept(new Command.MovePrepared(node.getKey(), node.getValue(), DB, move.since(), Message.of("")));
         });
     }
