@@ -44,7 +44,7 @@ record Document(String title, List<String> notes, List<Section> sections, Page p
         for (var section : sections()) {
             var table = new Table(section.headings().toArray(String[]::new));
             section.rows()
-                    .forEach(row -> table.row(row.stream().map(Printable::of).toArray()));
+                    .forEach(row -> table.row(row.stream().map(Printable::of).toList()));
             text.append('\n')
                     .append(page.painted(Tone.HEADING, section.title(), 0))
                     .append(section.rows().isEmpty() ? page.say("None.") + "\n" : table.text(page));

@@ -98,8 +98,7 @@ public final class DrillText {
                             drill.by(),
                             String.join(",", drill.cases()))
                     .map(Printable::of)
-                    .map(Table::cell)
-                    .toArray());
+                    .toList());
         }
         return table.text(page);
     }

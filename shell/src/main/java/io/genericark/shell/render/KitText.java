@@ -56,7 +56,7 @@ public final class KitText {
         for (var row : rows) {
             var cells = new ArrayList<Object>(List.of(row.kit()));
             row.places().forEach(p -> cells.add(cell(p.text(), tone(p))));
-            table.row(cells.toArray());
+            table.row(cells);
         }
         var text = new StringBuilder(table.text(page));
         problems.forEach(p -> text.append(page.marked(Tone.WARNING, p.sentence())));

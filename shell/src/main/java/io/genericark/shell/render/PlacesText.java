@@ -58,7 +58,7 @@ public final class PlacesText {
                 var priority = resource.priorities().get(node);
                 row.add(priority == null ? "-" : state(resource, node) + " (" + priority + ")");
             }
-            table.row(row.toArray());
+            table.row(row);
         }
         return table.text(page);
     }

@@ -119,7 +119,7 @@ public final class StatusText {
             row.add(cell(page.say(DurationText.ago(node.heardMillisAgo()))));
             row.add(cell(paths(node)));
             row.add(cell(node.inService().isEmpty() ? "-" : sure(String.join(" ", node.inService()))));
-            table.row(row.toArray());
+            table.row(row);
         }
         return table.text(page);
     }

@@ -30,7 +30,11 @@ public final class Table {
 
     /** Adds a row. A value that is no {@link Cell} is shown as plain text. */
     public Table row(Object... values) {
-        rows.add(Stream.of(values)
+        return row(List.of(values));
+    }
+
+    public Table row(List<?> values) {
+        rows.add(values.stream()
                 .map(value -> value instanceof Cell cell ? cell : cell(value.toString()))
                 .toList());
         return this;

@@ -110,14 +110,12 @@ public sealed interface Progress {
     /** Of a hierarchy with a planned move. */
     private static Progress planned(ClusterSnapshot snapshot, Hierarchy hierarchy) {
         var name = hierarchy.name();
-        return snapshot.state()
-                .placementOf(name)
-                .preparing()
-                .<Progress>map(move ->
-                        new Going(Message.of("{} keeps running while its move to {} is prepared", name, move.to())))
-                .orElseGet(() -> new Failed(HealthProblems.planned(snapshot.state(), hierarchy)
+        var move = snapshot.state().placementOf(name).preparing().orElse(null);
+        return move != null
+                ? new Going(Message.of("{} keeps running while its move to {} is prepared", name, move.to()))
+                : new Failed(HealthProblems.planned(snapshot.state(), hierarchy)
                         .orElseThrow()
-                        .message()));
+                        .message());
     }
 
     /** Each reason once: the cause repeats that of the last failure. */
