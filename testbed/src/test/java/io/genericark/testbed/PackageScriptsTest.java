@@ -58,7 +58,7 @@ class PackageScriptsTest {
 
     private void write(String name, String content) throws IOException {
         var file = root.resolve(name);
-        Files.createDirectories(file.getParent());
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
         assertThat(Files.writeString(file, content).toFile().setExecutable(true))
                 .isTrue();
     }

@@ -111,8 +111,8 @@ final class MoveFaults {
     /** The longest pause that a refused move may still have before it. */
     long pauseNanos() {
         return world.log.newest().placements().values().stream()
-                .map(Placement::move)
-                .mapToLong(move -> move == null ? 0 : Placement.pauseMillis(move.retries()) * 1_000_000)
+                .mapToLong(p ->
+                        p.move() == null ? 0 : Placement.pauseMillis(p.move().retries()) * 1_000_000)
                 .max()
                 .orElse(0);
     }

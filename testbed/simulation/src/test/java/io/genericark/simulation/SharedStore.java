@@ -178,7 +178,9 @@ final class SharedStore {
         }
         world.agenda.in(delay(machine), () -> answerIfReached(machine, process, arrival.get()));
         if (!world.isCalm() && chance.happens(plan.doubledMillionths() / 1e6)) {
-            world.agenda.in(chance.millis(1, LONGEST_MILLIS), arrival::get);
+            world.agenda.in(chance.millis(1, LONGEST_MILLIS), () -> {
+                var _ = arrival.get(); // its answer is lost
+            });
         }
     }
 
