@@ -114,7 +114,10 @@ public final class HealthProblems {
             var what = Message.of("{} keeps running while its move to {} is prepared", name, move.to());
             return Optional.of(note("preparing " + name, name, what).because(move.cause()));
         }
-        var force = Message.of("to move it anyway: ark switchover {} --to {} --force", name, move.to());
+        var anyway = Message.of("to move it anyway: ark switchover {} --to {} --force", name, move.to());
+        var force = move.kind() == PlannedMove.Kind.STANDBY
+                ? Message.of("{}; to end the standby: ark node resume {}", anyway, placement.owner())
+                : anyway;
         var isWatched =
                 move.kind() == PlannedMove.Kind.SWITCHOVER || move.kind().isOfDrill();
         return Optional.of(new Problem(

@@ -25,7 +25,7 @@ public final class NodeModes {
         }
         if (node.mode() == NodeMode.STANDBY && c.mode() == NodeMode.MAINTENANCE) {
             throw RejectedException.because(
-                    "{} is in standby, so it has no resources to keep. Next: ark node resume {}", c.node(), c.node());
+                    "{} is in standby, so it gives its resources away. Next: ark node resume {}", c.node(), c.node());
         }
         var remembers = c.mode() == NodeMode.STANDBY && tx.has(Feature.EXPLICIT_MODES);
         change(tx, node, c.mode(), remembers ? node.mode() : NodeMode.ONLINE);

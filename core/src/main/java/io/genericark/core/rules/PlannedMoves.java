@@ -71,6 +71,9 @@ public final class PlannedMoves {
     public static void carryOut(ClusterTransaction tx, Hierarchy hierarchy, NodeId to, Message cause) {
         tx.placement(hierarchy, p -> p.cleared(to).releasing(to, cause, tx.atMillis));
         AutomaticSwitchback.chosen(tx, hierarchy, to);
+        if (tx.has(Feature.PREPARED_MOVES)) {
+            AutomaticSwitchback.forgetReturned(tx); // the scheduler may have done that before this choice was made
+        }
         Handovers.chosen(tx, hierarchy, to);
         FailoverLimits.requested(tx, hierarchy);
     }
@@ -158,7 +161,6 @@ public final class PlannedMoves {
         }
         if (move.kind().isRequest() && (move.awaited().isEmpty() || !applies(tx, hierarchy))) {
             carryOut(tx, hierarchy, move.to(), move.cause());
-            AutomaticSwitchback.forgetReturned(tx); // the scheduler did that before this choice was made
             tx.info(hierarchy.name(), "{} is being stopped: {}", hierarchy.name(), move.cause());
         }
         return move.kind().isRequest();
@@ -166,13 +168,48 @@ public final class PlannedMoves {
 
     private static @Nullable Message obstacle(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove move) {
         var state = tx.state();
+        var kits = KitCompatibility.of(state, hierarchy, move.to());
         return Optional.ofNullable(Candidates.inability(Fences.assumingFenced(state), hierarchy, move.to()))
+                .or(() -> Optional.of(kits.problem()).filter(_ -> kits.fit() == KitCompatibility.Fit.DOWN))
                 .map(why -> Message.of("{} cannot take it: {}", move.to(), why))
                 .or(() -> move.awaited().entrySet().stream()
                         .filter(node -> !state.isCurrent(node.getKey(), node.getValue()))
                         .findFirst()
                         .map(node -> Message.of("{} is gone", node.getKey())))
+                .or(() -> begunMaintenance(tx, hierarchy, move))
+                .or(() -> move.awaited().isEmpty() ? strandedNeighbour(state, hierarchy, move) : Optional.empty())
                 .orElse(null);
+    }
+
+    /** A maintenance promises that nothing moves, and the later wish counts. But a drill gives back what it has moved. */
+    private static Optional<Message> begunMaintenance(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove move) {
+        if (!move.kind().isRequest() || move.kind() == Kind.RETURN || move.since() == tx.index) {
+            return Optional.empty();
+        }
+        var state = tx.state();
+        return Stream.concat(Stream.of(hierarchy.key()), move.neighbours().keySet().stream())
+                .filter(key -> isInMaintenance(state, key) && !isInMaintenance(tx.before, key))
+                .findFirst()
+                .map(key -> Message.of("the maintenance of {} has begun", Hierarchies.of(state, key).name()));
+    }
+
+    private static boolean isInMaintenance(ClusterState state, Tag key) {
+        var owner = state.resources().containsKey(key) ? state.placementOf(key).owner() : null;
+        return owner != null && Maintenance.includes(state, Hierarchies.of(state, key), owner);
+    }
+
+    /** A neighbour that had a target when the move began, and would now stay out of service. */
+    private static Optional<Message> strandedNeighbour(ClusterState state, Hierarchy hierarchy, PlannedMove move) {
+        var stranded = new TreeSet<Tag>();
+        var to = Objects.requireNonNull(state.nodes().get(move.to()));
+        ColocationConstraints.consequences(state, hierarchy, to, (trial, other) -> {
+            var target = Candidates.best(trial, other, trial.placementOf(other.key()));
+            if (target.isEmpty() && move.neighbours().containsKey(other.key())) {
+                stranded.add(other.name());
+            }
+            return target;
+        });
+        return stranded.stream().findFirst().map(name -> Message.of("no node could take {} any more", name));
     }
 
     /** The nodes that the scheduler must not choose for a move of this kind now. */

@@ -1,5 +1,7 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
@@ -32,7 +34,7 @@ public final class SchedulingScope {
                 : changed;
     }
 
-    /** Countdowns, elections, what a failover policy keeps out of service, what is on a sick node, and what may switch back. */
+    /** Countdowns, elections, planned moves, what a failover policy keeps out of service, what is to leave its node, and what may switch back. */
     private static List<Tag> unsettled(ClusterState state) {
         var tags = new ArrayList<>(state.policies().countdowns().keySet());
         tags.addAll(state.replication().keySet());
@@ -41,8 +43,9 @@ public final class SchedulingScope {
                 tags.add(tag);
             }
         }
+        Hierarchies.withPlacement(state, placement -> placement.move() != null).forEach(hierarchy -> tags.add(hierarchy.key()));
         for (var node : state.nodes().values()) {
-            if (node.health().sick()) {
+            if (node.health().sick() || node.mode() == NodeMode.STANDBY || node.presence() == MembershipState.LEAVING) {
                 Hierarchies.withPlacement(state, placement -> node.id().equals(placement.owner()))
                         .forEach(hierarchy -> tags.add(hierarchy.key()));
             }

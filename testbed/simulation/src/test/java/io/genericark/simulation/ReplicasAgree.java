@@ -9,7 +9,7 @@ final class ReplicasAgree implements Invariant {
     public void ended(World world) {
         var state = ClusterState.EMPTY;
         for (var entry : world.log.entries()) {
-            state = WithoutSafeguards.apply(state, state.index() + 1, entry, world.safeguards)
+            state = WithoutSafeguards.apply(state, state.index() + 1, entry, world.rules())
                     .state();
         }
         if (!state.equals(world.log.newest())) {
