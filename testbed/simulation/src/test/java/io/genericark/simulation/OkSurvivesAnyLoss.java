@@ -127,16 +127,18 @@ final class OkSurvivesAnyLoss implements Invariant {
                 .state();
     }
 
-    /** Runs the last part of the simulation. */
-    static void play(World world) {
+    /** Runs the last part of the simulation. False when the cluster has a problem, so that the run needs another end. */
+    static boolean play(World world) {
         // a node reports a vote that does not rest as its own problem, which the simulation leaves out
         for (var i = 0; i < 2 * PATIENCE_SECONDS && world.store.vote().of() != null; i++) {
             world.until(world.agenda.now() + World.SECOND);
         }
-        if (isOk(world)) {
-            var voters = List.copyOf(world.log.newest().voters());
-            lose(world, world.machine(new Chance(world.plan.seed() ^ Plan.CUTS).pick(voters)));
+        if (!isOk(world)) {
+            return false;
         }
+        var voters = List.copyOf(world.log.newest().voters());
+        lose(world, world.machine(new Chance(world.plan.seed() ^ Plan.CUTS).pick(voters)));
+        return true;
     }
 
     /** Switches a machine off for good. If the cluster has a problem, only the other invariants apply. */

@@ -208,17 +208,16 @@ final class World {
             LastingHang.play(this);
             return;
         }
+        if (isCombined() && OkSurvivesAnyLoss.play(this)) { // few runs end without a problem, so this ending comes first
+            return;
+        }
         driller.playOneMore();
         if (!overloads.last && (slowStore.play() || slowDisks.play() || lastingLoss.play())) {
             return;
         }
         if (overloads.last) {
             LastingOverload.play(this);
-        } else if (PlannedMoveKeepsService.play(this)) {
-            return;
-        } else if (isCombined()) {
-            OkSurvivesAnyLoss.play(this);
-        } else {
+        } else if (!PlannedMoveKeepsService.play(this) && !isCombined()) {
             LastingCut.play(this);
             LastingFailure.play(this);
         }
