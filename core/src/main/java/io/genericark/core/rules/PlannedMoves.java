@@ -190,7 +190,9 @@ public final class PlannedMoves {
         return Stream.concat(Stream.of(hierarchy.key()), move.neighbours().keySet().stream())
                 .filter(key -> isInMaintenance(state, key) && !isInMaintenance(tx.before, key))
                 .findFirst()
-                .map(key -> Message.of("the maintenance of {} has begun", Hierarchies.of(state, key).name()));
+                .map(key -> Message.of(
+                        "the maintenance of {} has begun",
+                        Hierarchies.of(state, key).name()));
     }
 
     private static boolean isInMaintenance(ClusterState state, Tag key) {

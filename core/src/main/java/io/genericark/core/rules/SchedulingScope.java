@@ -1,13 +1,13 @@
 package io.genericark.core.rules;
 
-import io.genericark.core.state.MembershipState;
-import io.genericark.core.state.NodeMode;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,8 @@ public final class SchedulingScope {
                 tags.add(tag);
             }
         }
-        Hierarchies.withPlacement(state, placement -> placement.move() != null).forEach(hierarchy -> tags.add(hierarchy.key()));
+        Hierarchies.withPlacement(state, placement -> placement.move() != null)
+                .forEach(hierarchy -> tags.add(hierarchy.key()));
         for (var node : state.nodes().values()) {
             if (node.health().sick() || node.mode() == NodeMode.STANDBY || node.presence() == MembershipState.LEAVING) {
                 Hierarchies.withPlacement(state, placement -> node.id().equals(placement.owner()))

@@ -77,7 +77,8 @@ public sealed interface Progress {
         return switch (placement.phase()) {
             case OUT -> {
                 if (state.isStopped()) {
-                    yield new Failed(Message.of("the cluster is stopped, and {} will start with it. Next: ark cluster start", tag));
+                    yield new Failed(Message.of(
+                            "the cluster is stopped, and {} will start with it. Next: ark cluster start", tag));
                 }
                 if (Elections.isInProgress(state, Hierarchies.of(state, tag))) {
                     yield new Going(Message.of("{} waits for the nodes to report their copies", name));

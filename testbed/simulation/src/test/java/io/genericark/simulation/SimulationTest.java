@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Every promise holds in every run. {@code -Dark.seeds=N} runs N seeds, and a quarter as many each with a store and with a {@link CombinedPlan}; or N
  * seeds that start with {@code ark.firstSeed}. It uses {@code ark.threads} threads (0: one for each core), and continues after failures. {@code -Dark.seed=N} replays one seed
- * and prints its trace. Level 1 of the tests runs the first 200 seeds and 20 combined ones, level 2 the others.
+ * and prints its trace. Level 1 of the tests runs the first 200 seeds and 20 combined ones. Levels 2 and 3 take turns with the other blocks.
  */
 class SimulationTest {
     private static final int BLOCK = 100;
@@ -42,10 +43,24 @@ class SimulationTest {
     @TestFactory
     @Tag("ci")
     @ExtendWith(IdlePriority.class)
-    Stream<DynamicTest> everyPromiseHoldsForTheOtherSeeds() {
-        return Long.getLong("ark.seed") != null
-                ? Stream.empty()
-                : begin(Stream.concat(allBlocks().skip(FIRST_BLOCKS), combined(FIRST_COMBINED, Long.MAX_VALUE)));
+    Stream<DynamicTest> everyPromiseHoldsForHalfOfTheOtherSeeds() {
+        return everySecondBlock(0);
+    }
+
+    @TestFactory
+    @Tag("long")
+    Stream<DynamicTest> everyPromiseHoldsForTheRemainingSeeds() {
+        return everySecondBlock(1);
+    }
+
+    private static Stream<DynamicTest> everySecondBlock(int first) {
+        if (Long.getLong("ark.seed") != null) {
+            return Stream.empty();
+        }
+        var others = Stream.concat(allBlocks().skip(FIRST_BLOCKS), combined(FIRST_COMBINED, Long.MAX_VALUE))
+                .toList();
+        return begin(
+                IntStream.iterate(first, i -> i < others.size(), i -> i + 2).mapToObj(others::get));
     }
 
     private static Stream<Block> allBlocks() {

@@ -208,7 +208,8 @@ final class World {
             LastingHang.play(this);
             return;
         }
-        if (isCombined() && OkSurvivesAnyLoss.play(this)) { // few runs end without a problem, so this ending comes first
+        if (isCombined()
+                && OkSurvivesAnyLoss.play(this)) { // few runs end without a problem, so this ending comes first
             return;
         }
         driller.playOneMore();
