@@ -331,8 +331,12 @@ class ContainmentTest {
         FromHost.Finished finished = host.run(misdeed.kit(), QUICK_CHECK, tag, Map.of(), 1, misdeed.timeoutMillis);
 
         boolean saysFailed = misdeed == Misdeed.GRAALPY_EXIT
-                || (misdeed.language == Language.EXECUTABLE && misdeed.outcome == Outcome.BROKEN);
-        Outcome unclear = misdeed.outcome == Outcome.TIMED_OUT ? Outcome.UNANSWERED : Outcome.UNKNOWN;
+                || (misdeed.language == Language.EXECUTABLE
+                        && misdeed.outcome == Outcome.BROKEN
+                        && misdeed != Misdeed.SHELL_CRASH);
+        Outcome unclear = misdeed.outcome == Outcome.TIMED_OUT || misdeed == Misdeed.SHELL_CRASH
+                ? Outcome.UNANSWERED
+                : Outcome.UNKNOWN;
         assertThat(finished.outcome())
                 .as("%s: %s", misdeed, finished.reason())
                 .isEqualTo(saysFailed ? Outcome.FAILED : unclear);

@@ -40,7 +40,7 @@ final class MachineAdapter extends BaseStateMachine {
     private final Events events;
     private final PeerQuestions questions;
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
-    private final SnapshotTrigger trigger = new SnapshotTrigger(this);
+    private final SnapshotTrigger trigger;
     private @Nullable Path snapshots;
     private @Nullable AppliedMark mark;
     private @Nullable Closeable metadataWatch;
@@ -54,7 +54,8 @@ final class MachineAdapter extends BaseStateMachine {
         void ended(String what, @Nullable Throwable cause);
     }
 
-    MachineAdapter(ReplicatedMachine machine, Events events, PeerQuestions questions) {
+    MachineAdapter(ReplicatedMachine machine, Events events, PeerQuestions questions, int snapshotEvery) {
+        trigger = new SnapshotTrigger(this, snapshotEvery);
         this.machine = machine;
         this.events = events;
         this.questions = questions;

@@ -133,7 +133,7 @@ public final class RatisConsensus implements AutoCloseable {
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RatisTuning.raftId(settings.self()))
                 .setGroup(group)
-                .setStateMachine(new MachineAdapter(machine, ending, questions))
+                .setStateMachine(new MachineAdapter(machine, ending, questions, settings.snapshotEvery()))
                 .setProperties(RatisTuning.properties(settings))
                 .setParameters(parameters(settings, passive, filter, inbound))
                 .setOption(RaftStorage.StartupOption.RECOVER)

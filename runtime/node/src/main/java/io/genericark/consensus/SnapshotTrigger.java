@@ -15,15 +15,19 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotTrigger {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
-    private static final long EVERY_BYTES = 1024 * 1024;
+    private static final long LEAST_BYTES = 1024 * 1024;
+    private static final long BYTES_PER_ENTRY = 512;
     private static final long TIMEOUT_MILLIS = 30_000;
 
     private final BaseStateMachine machine;
+    private final long everyBytes;
     private final AtomicBoolean asking = new AtomicBoolean();
     private long logged;
     private long sizeInSnapshot;
 
-    SnapshotTrigger(BaseStateMachine machine) {
+    /** @param snapshotEvery the entries after which Ratis takes a snapshot. The bytes are what that many usually have. */
+    SnapshotTrigger(BaseStateMachine machine, int snapshotEvery) {
+        everyBytes = Math.max(LEAST_BYTES, snapshotEvery * BYTES_PER_ENTRY);
         this.machine = machine;
     }
 
@@ -35,7 +39,7 @@ final class SnapshotTrigger {
     /** @param size of the state after the entry */
     void applied(int entryBytes, long size) {
         logged += entryBytes;
-        if (logged + Math.max(0, sizeInSnapshot - size) > EVERY_BYTES && asking.compareAndSet(false, true)) {
+        if (logged + Math.max(0, sizeInSnapshot - size) > everyBytes && asking.compareAndSet(false, true)) {
             Thread.ofVirtual().name("ark-consensus-snapshot").start(this::ask);
         }
     }

@@ -314,6 +314,7 @@ final class Guard {
 
     /** Called when the machine resumes after a pause, before anything else runs on it. */
     void awake() {
+        var wasKilled = dead;
         dead = false; // a guard that is killed just before the pause would be a second failure
         var over = untilLocal != Lease.NONE && machine.clock.read(world.agenda.now()) >= untilLocal;
         if (leftRunningFrom == NOTHING && over) {
@@ -323,6 +324,9 @@ final class Guard {
             finish(generation);
         } else if (!ending && untilLocal != Lease.NONE) {
             watch(++generation);
+        }
+        if (wasKilled) {
+            obeyNext();
         }
     }
 

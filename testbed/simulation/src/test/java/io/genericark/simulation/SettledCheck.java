@@ -117,6 +117,13 @@ final class SettledCheck {
         if (world.silent.affects(tag)) {
             return world.silent.obstacle(tag, world.machine(owner));
         }
+        var awaitsCopy = world.replicated
+                && world.database == null
+                && state.nodes().keySet().stream()
+                        .anyMatch(node -> state.dataOf(tag).obstacle(tag, node) != null);
+        if (awaitsCopy) {
+            return "a copy of " + tag + " is not current yet, so a switchback may follow";
+        }
         var process = world.machine(owner).process();
         if (process == null || !process.view().local(tag).isIn()) {
             return tag + " works, but " + owner
