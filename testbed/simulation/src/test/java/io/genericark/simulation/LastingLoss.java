@@ -3,9 +3,11 @@ package io.genericark.simulation;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
 import io.genericark.core.rules.Recovery;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,7 +59,7 @@ final class LastingLoss implements Invariant {
         var replicated = held.resources().keySet().stream()
                 .filter(tag ->
                         held.data().containsKey(tag) || held.replicationOf(tag).isOn())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
         survivor.endNode("it starts again with a new log");
         world.log.replace(Recovery.of(
                 held,
@@ -66,6 +68,14 @@ final class LastingLoss implements Invariant {
                 "operator",
                 world.log.newest().index() + 1,
                 world.agenda.now() / 1_000_000));
+        world.invariants.add(new Invariant() {
+            @Override
+            public void accepted(Command command) {
+                if (command instanceof Command.AcceptData accept) { // the operator answers for that copy
+                    replicated.remove(accept.tag());
+                }
+            }
+        });
         survivor.loseDisk(0); // nothing of the old log is replayed
         survivor.boot();
         var state = world.log.newest();
