@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +99,7 @@ class DatabaseGuidesIT {
     }
 
     /** Returns the acknowledged rows, once no server runs. */
-    private static HashSet<Integer> stop(ReplicatedDatabase database) throws Exception {
+    private static Set<Integer> stop(ReplicatedDatabase database) throws Exception {
         database.inserts.end();
         assertThat(database.cluster.node(B).ark("remove", database.tag.value(), "--yes"))
                 .doesNotContain("ark: ");

@@ -73,7 +73,8 @@ final class ReplicaSet {
                         : invoke(ctx, method, arguments)));
     }
 
-    private static @Nullable Object invoke(KitContext ctx, Method method, Object[] arguments) throws Throwable {
+    private static @Nullable Object invoke(KitContext ctx, Method method, @Nullable Object @Nullable [] arguments)
+            throws Throwable {
         try {
             return method.invoke(ctx, arguments);
         } catch (InvocationTargetException e) {
