@@ -60,12 +60,6 @@
 
   <profiles>
     <profile>
-      <id>level2</id>
-      <dependencies>
-        <dependency><groupId>io.genericark</groupId><artifactId>packages</artifactId><version>${project.version}</version><type>pom</type></dependency>
-      </dependencies>
-    </profile>
-    <profile>
       <id>level3</id>
       <dependencies>
         <dependency><groupId>io.genericark</groupId><artifactId>interleavings</artifactId><version>${project.version}</version><type>pom</type></dependency>
