@@ -117,7 +117,7 @@ public final class AutomaticSwitchback {
         }
     }
 
-    private static void decline(ClusterTransaction tx, Hierarchy hierarchy, SortedMap<NodeId, Long> nodes) {
+    static void decline(ClusterTransaction tx, Hierarchy hierarchy, SortedMap<NodeId, Long> nodes) {
         if (tx.keeps(Safeguard.OPERATOR_BEFORE_SWITCHBACK)) {
             tx.placement(hierarchy, p -> p.declining(nodes));
         }

@@ -237,7 +237,14 @@ public final class PlannedMoves {
         if (move.isEmpty()) {
             begin(tx, hierarchy, kind, to, cause);
         }
-        return move.filter(m -> m.awaited().isEmpty()).isPresent();
+        var confirmed = move.filter(m -> m.awaited().isEmpty());
+        // a switchback has no first step while the hierarchy starts, and would take it to a node that has just refused
+        // it
+        confirmed.filter(m -> !m.skipped().isEmpty()).ifPresent(m -> {
+            AutomaticSwitchback.decline(tx, hierarchy, m.skipped());
+            AutomaticSwitchback.forgetReturned(tx);
+        });
+        return confirmed.isPresent();
     }
 
     /** The scheduler has no target left for this move. True if that is because of a refusal, which is kept until the next attempt. */
