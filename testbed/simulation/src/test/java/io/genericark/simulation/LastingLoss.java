@@ -45,7 +45,7 @@ final class LastingLoss implements Invariant {
             survivor.crash();
             world.until(world.agenda.now() + 3 * world.covering.promiseNanos());
         }
-        world.machines().stream().filter(machine -> machine != survivor).forEach(Machine::crash);
+        world.machines().stream().filter(machine -> machine != survivor).forEach(Machine::destroy);
         world.store.away(StoreExcuses.FOR_GOOD);
         world.disturbances.store.fails(survivor.id, StoreExcuses.FOR_GOOD);
         world.until(world.agenda.now() + 2 * world.covering.promiseNanos());

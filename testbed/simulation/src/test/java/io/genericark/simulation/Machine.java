@@ -41,6 +41,7 @@ final class Machine {
     KitHost kitHost;
     final KitFiles kits;
     private Power power = Power.OFF;
+    private boolean isDestroyed;
     private @Nullable NodeProcess process;
     private Sign sign = Sign.JUMP;
     private long frozenAt;
@@ -125,8 +126,14 @@ final class Machine {
 
     // ---- power ----------------------------------------------------------------------------------------------------
 
+    /** It never boots again, not even at the end of an earlier power failure. */
+    void destroy() {
+        crash();
+        isDestroyed = true;
+    }
+
     void boot() {
-        if (power == Power.OFF) {
+        if (power == Power.OFF && !isDestroyed) {
             power = Power.ON;
             clock = newClock();
             guard = new Guard(this);
