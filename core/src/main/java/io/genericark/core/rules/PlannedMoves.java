@@ -181,7 +181,7 @@ public final class PlannedMoves {
                 .orElse(null);
     }
 
-    /** A maintenance promises that nothing moves, and the later wish counts. But a drill gives back what it has moved. */
+    /** A maintenance that begins during the preparation cancels a requested move, except the return of a drill. */
     private static Optional<Message> begunMaintenance(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove move) {
         if (!move.kind().isRequest() || move.kind() == Kind.RETURN || move.since() == tx.index) {
             return Optional.empty();
@@ -238,8 +238,7 @@ public final class PlannedMoves {
             begin(tx, hierarchy, kind, to, cause);
         }
         var confirmed = move.filter(m -> m.awaited().isEmpty());
-        // a switchback has no first step while the hierarchy starts, and would take it to a node that has just refused
-        // it
+        // otherwise a switchback, which is not prepared while the hierarchy starts, would choose a node that refused
         confirmed.filter(m -> !m.skipped().isEmpty()).ifPresent(m -> {
             AutomaticSwitchback.decline(tx, hierarchy, m.skipped());
             AutomaticSwitchback.forgetReturned(tx);
