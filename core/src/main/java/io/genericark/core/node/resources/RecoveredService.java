@@ -34,6 +34,8 @@ final class RecoveredService {
             return failed.failed(Action.QUICK_CHECK, why + " (recover did not help)");
         }
         var next = Math.min(step.now + PAUSE_NANOS, recovered.untilNanos());
-        return local.with(new LocalState.Recovered(recovered.untilNanos(), next, recovered.reason(), recovered.warning()), local.streak());
+        return local.with(
+                new LocalState.Recovered(recovered.untilNanos(), next, recovered.reason(), recovered.warning()),
+                local.streak());
     }
 }

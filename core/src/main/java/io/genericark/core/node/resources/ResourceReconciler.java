@@ -1,9 +1,9 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.StoredText;
 import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.StoredText;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.ActionOrder;
@@ -246,7 +246,8 @@ public final class ResourceReconciler {
         var id = ++step.lastActionId;
         var timeoutMillis = resource.policy().timeoutMillis(action);
         step.locals.put(
-                resource.tag(), step.local(resource.tag()).starting(id, action, step.now, step.now + timeoutMillis * 1_000_000));
+                resource.tag(),
+                step.local(resource.tag()).starting(id, action, step.now, step.now + timeoutMillis * 1_000_000));
         step.emit(new Effect.StartAction(new ActionOrder(
                 id,
                 resource.tag(),

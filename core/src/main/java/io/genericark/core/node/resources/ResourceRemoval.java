@@ -1,9 +1,9 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.StoredText;
 import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.StoredText;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.node.ActionResult;

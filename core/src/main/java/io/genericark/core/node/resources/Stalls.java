@@ -62,17 +62,18 @@ public final class Stalls {
                 || (step.now - since >= LONGEST_NANOS && step.keeps(Safeguard.STALL_EXCUSE_ENDS))) {
             return null;
         }
-        var why = "this node was paused or overloaded during " + running.action().word();
+        var why =
+                "this node was paused or overloaded during " + running.action().word();
         var excused = local.excusedSince(since);
         return switch (running.action()) {
-                    case QUICK_CHECK ->
-                        local.isIn() || local.state() instanceof LocalState.Silent
-                                ? ActionOutcomes.couldNotTell(step, resource, excused, why)
-                                : excused.idle();
-                    case RESTORE -> excused.with(new LocalState.Unsure(why));
-                    case RECOVER -> local.isIn() ? null : RecoveredService.interrupted(step, excused, why);
-                    case REMOVE, DEEP_CHECK, PREPARE_MOVE -> null;
-                };
+            case QUICK_CHECK ->
+                local.isIn() || local.state() instanceof LocalState.Silent
+                        ? ActionOutcomes.couldNotTell(step, resource, excused, why)
+                        : excused.idle();
+            case RESTORE -> excused.with(new LocalState.Unsure(why));
+            case RECOVER -> local.isIn() ? null : RecoveredService.interrupted(step, excused, why);
+            case REMOVE, DEEP_CHECK, PREPARE_MOVE -> null;
+        };
     }
 
     /** A service that has answered a check may be excused again. */
