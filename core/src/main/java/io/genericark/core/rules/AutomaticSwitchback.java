@@ -34,12 +34,13 @@ import java.util.TreeMap;
 public final class AutomaticSwitchback {
     private AutomaticSwitchback() {}
 
-    /** The node to move back to; empty when the hierarchy stays. */
-    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
+    static boolean isEnabled(ClusterTransaction tx, Hierarchy hierarchy) {
         var root = tx.resources.get(hierarchy.name());
-        if (root == null || root.policy().switchback() != Switchback.AUTOMATIC) {
-            return Optional.empty();
-        }
+        return root != null && root.policy().switchback() == Switchback.AUTOMATIC;
+    }
+
+    /** Where {@link #isEnabled}: the node to move back to; empty when the hierarchy stays. */
+    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Set<NodeId> skipped) {
         var state = tx.state();
         var placement = tx.placement(hierarchy);
         var avoided = new TreeMap<>(placement.failedOn());
@@ -103,8 +104,7 @@ public final class AutomaticSwitchback {
         better.forEach(n -> declined.put(n.id(), n.incarnation()));
         decline(tx, hierarchy, declined);
         var name = hierarchy.name();
-        var root = state.resources().get(name);
-        if (!better.isEmpty() && root != null && root.policy().switchback() == Switchback.AUTOMATIC) {
+        if (!better.isEmpty() && isEnabled(tx, hierarchy)) {
             var first = better.getFirst().id();
             tx.info(
                     name,
@@ -117,7 +117,7 @@ public final class AutomaticSwitchback {
         }
     }
 
-    static void decline(ClusterTransaction tx, Hierarchy hierarchy, SortedMap<NodeId, Long> nodes) {
+    private static void decline(ClusterTransaction tx, Hierarchy hierarchy, SortedMap<NodeId, Long> nodes) {
         if (tx.keeps(Safeguard.OPERATOR_BEFORE_SWITCHBACK)) {
             tx.placement(hierarchy, p -> p.declining(nodes));
         }

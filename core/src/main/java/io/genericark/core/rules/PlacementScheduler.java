@@ -197,6 +197,9 @@ public final class PlacementScheduler {
     }
 
     private static boolean switchesBack(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        if (!AutomaticSwitchback.isEnabled(tx, hierarchy) || PlannedMoves.wouldBeUnprepared(tx, hierarchy)) {
+            return false;
+        }
         var skipped = PlannedMoves.skipped(tx, hierarchy, Kind.SWITCHBACK);
         var to = DelayedSwitchback.target(tx, hierarchy, owner, skipped).orElse(null);
         if (to == null) {

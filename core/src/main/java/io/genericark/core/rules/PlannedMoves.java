@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * stop of the node                     the next candidate; after the last one, it is released anyway
  * </pre>
  *
- * What does not work, or must leave because of its colocation, moves without this step.
+ * What does not work, or must leave because of its colocation, moves without this step. A switchback waits until it works.
  */
 public final class PlannedMoves {
     private PlannedMoves() {}
@@ -45,10 +45,7 @@ public final class PlannedMoves {
     public static boolean applies(ClusterTransaction tx, Hierarchy hierarchy) {
         var placement = tx.placement(hierarchy);
         var owner = placement.owner();
-        if (!tx.has(Feature.PREPARED_MOVES)
-                || !tx.keeps(Safeguard.PREPARE_BEFORE_MOVE)
-                || owner == null
-                || placement.phase() != Phase.PLACED) {
+        if (!isEnabled(tx) || owner == null || placement.phase() != Phase.PLACED) {
             return false;
         }
         var state = tx.state();
@@ -59,6 +56,15 @@ public final class PlannedMoves {
                         .noneMatch(tag -> state.statusOf(tag, owner)
                                 .remark()
                                 .is(MessageCode.SERVICE_SILENT, MessageCode.SILENT_SERVICE_STAYS));
+    }
+
+    /** Whether a move now would go without the first step. One that can wait, waits. */
+    static boolean wouldBeUnprepared(ClusterTransaction tx, Hierarchy hierarchy) {
+        return isEnabled(tx) && !applies(tx, hierarchy);
+    }
+
+    private static boolean isEnabled(ClusterTransaction tx) {
+        return tx.has(Feature.PREPARED_MOVES) && tx.keeps(Safeguard.PREPARE_BEFORE_MOVE);
     }
 
     /** Begins a requested move, in place of any other. */
@@ -237,13 +243,7 @@ public final class PlannedMoves {
         if (move.isEmpty()) {
             begin(tx, hierarchy, kind, to, cause);
         }
-        var confirmed = move.filter(m -> m.awaited().isEmpty());
-        // otherwise a switchback, which is not prepared while the hierarchy starts, would choose a node that refused
-        confirmed.filter(m -> !m.skipped().isEmpty()).ifPresent(m -> {
-            AutomaticSwitchback.decline(tx, hierarchy, m.skipped());
-            AutomaticSwitchback.forgetReturned(tx);
-        });
-        return confirmed.isPresent();
+        return move.filter(m -> m.awaited().isEmpty()).isPresent();
     }
 
     /** The scheduler has no target left for this move. True if that is because of a refusal, which is kept until the next attempt. */
