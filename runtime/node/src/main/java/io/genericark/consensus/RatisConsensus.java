@@ -23,7 +23,6 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
@@ -257,16 +256,7 @@ public final class RatisConsensus implements AutoCloseable {
      * @throws IOException when it could not be saved in time
      */
     public void takeSnapshot() throws IOException {
-        RaftClientReply reply = server.snapshotManagement(SnapshotManagementRequest.newCreate(
-                ClientId.randomId(),
-                division.getId(),
-                division.getGroup().getGroupId(),
-                CallId.getAndIncrement(),
-                STOP_LIMIT.toMillis(),
-                1));
-        if (!reply.isSuccess()) {
-            throw new IOException("no snapshot was taken", reply.getException());
-        }
+        SnapshotTrigger.take(server, division.getGroup().getGroupId(), STOP_LIMIT);
     }
 
     /**

@@ -1,13 +1,17 @@
 package io.genericark.consensus;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Asks Ratis for a snapshot when the log has grown, or the state has shrunk, by many bytes. Ratis itself only counts entries, and a
@@ -17,11 +21,12 @@ final class SnapshotTrigger {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
     private static final long LEAST_BYTES = 1024 * 1024;
     private static final long BYTES_PER_ENTRY = 512;
-    private static final long TIMEOUT_MILLIS = 30_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final BaseStateMachine machine;
     private final long everyBytes;
     private final AtomicBoolean asking = new AtomicBoolean();
+    private volatile boolean isFailing;
     private long logged;
     private long sizeInSnapshot;
 
@@ -44,21 +49,24 @@ final class SnapshotTrigger {
         }
     }
 
+    /** Blocks until the snapshot is saved. */
+    static void take(RaftServer server, RaftGroupId group, Duration limit) throws IOException {
+        var reply = server.snapshotManagement(SnapshotManagementRequest.newCreate(
+                ClientId.randomId(), server.getId(), group, CallId.getAndIncrement(), limit.toMillis(), 1));
+        if (!reply.isSuccess()) {
+            throw new IOException("no snapshot was taken", reply.getException());
+        }
+    }
+
     private void ask() {
         try {
-            var server = machine.getServer().join();
-            var reply = server.snapshotManagement(SnapshotManagementRequest.newCreate(
-                    ClientId.randomId(),
-                    server.getId(),
-                    machine.getGroupId(),
-                    CallId.getAndIncrement(),
-                    TIMEOUT_MILLIS,
-                    1));
-            if (!reply.isSuccess()) {
-                throw new IOException(reply.getException());
-            }
+            take(machine.getServer().join(), machine.getGroupId(), TIMEOUT);
+            isFailing = false;
         } catch (IOException e) {
-            LOG.debug("No snapshot was taken; asking again after the next entry", e);
+            LOG.atLevel(isFailing ? Level.DEBUG : Level.WARN)
+                    .setCause(e)
+                    .log("No snapshot was taken; asking again after the next entry");
+            isFailing = true;
         } finally {
             asking.set(false);
         }
