@@ -106,6 +106,9 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     /** What reaches the log just before the next command of a client. */
     volatile List<Command> overtaking = List.of();
 
+    /** What reaches the log just after it. */
+    volatile List<Command> following = List.of();
+
     private final Map<NodeId, RehearsalLog> rehearsals = new HashMap<>();
 
     public FakeCluster(Path socket) throws IOException {
@@ -224,7 +227,10 @@ public final class FakeCluster implements AdminService, AutoCloseable {
                 submitter = by;
                 overtaking.forEach(this::submit);
                 overtaking = List.of();
-                yield new AdminReply.Submitted(submit(submit.command()));
+                var result = submit(submit.command());
+                following.forEach(this::submit);
+                following = List.of();
+                yield new AdminReply.Submitted(result);
             }
             case AdminRequest.Operations operations -> history(operations);
             case AdminRequest.OneOperation(OperationId id) -> operation(id);

@@ -10,6 +10,7 @@ import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,6 +171,18 @@ class PlacementPolicyTest {
         assertThat(ark("failover", "reject", "web").out())
                 .isEqualTo("nothing to do: web does not fail over unless it is asked to\n");
         assertThat(ok("failover", "approve", "web")).contains("web is in service on node-b");
+    }
+
+    @Test
+    void aSwitchoverThatIsCancelledMeanwhileSaysSo() {
+        cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
+        createWeb();
+        cluster.following = List.of(new Command.CancelSwitchover(WEB));
+
+        var ran = ark("switchover", "web", "--to", "node-b", "--yes");
+
+        assertThat(ran.err()).contains("the switchover of web to node-b is cancelled; web is in service on node-a");
+        assertThat(ran.code()).isEqualTo(1);
     }
 
     @Test

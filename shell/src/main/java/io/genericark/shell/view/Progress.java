@@ -111,6 +111,21 @@ public sealed interface Progress {
         };
     }
 
+    /** The same for a switchover, which another command may cancel while it is prepared. */
+    static Progress switchedOver(ClusterSnapshot before, ClusterSnapshot now, Tag tag, NodeId to) {
+        if (now.isWanted(tag) && before.isWanted(tag)) {
+            var placement = now.state().placementOf(tag);
+            var hasStayed = placement.phase() == Phase.PLACED
+                    && placement.epoch() == before.state().placementOf(tag).epoch();
+            if (hasStayed && placement.move() == null && !to.equals(placement.owner())) {
+                return new Failed(Message.joined(List.of(
+                        Message.of("the switchover of {} to {} is cancelled", tag, to),
+                        toService(now, tag, null).message())));
+            }
+        }
+        return toService(now, tag, to);
+    }
+
     /** Of a hierarchy with a planned move. */
     private static Progress planned(ClusterSnapshot snapshot, Hierarchy hierarchy) {
         var name = hierarchy.name();

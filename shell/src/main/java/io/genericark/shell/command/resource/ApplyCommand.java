@@ -49,6 +49,6 @@ public final class ApplyCommand extends Subcommand implements Callable<Integer> 
                 .service(
                         new Switchover(command.tag(), command.to(), reason, command.overlook()),
                         wait,
-                        now -> Progress.toService(now, command.tag(), command.to()));
+                        now -> Progress.switchedOver(snapshot, now, command.tag(), command.to()));
     }
 }

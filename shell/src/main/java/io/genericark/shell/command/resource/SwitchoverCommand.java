@@ -96,16 +96,17 @@ public sealed class SwitchoverCommand extends Subcommand implements Callable<Int
 
         var to = target();
         var command = new Switchover(tag, to, reason, overlook);
+        var before = ark().node().snapshot();
         if (plan) {
-            return new Plans(ark()).print(ark().node().snapshot(), new Switchover(tag, to, "", command.overlook()));
+            return new Plans(ark()).print(before, new Switchover(tag, to, "", command.overlook()));
         }
         if (yes) {
-            new VipMoves(ark()).check(ark().node().snapshot(), command);
+            new VipMoves(ark()).check(before, command);
         } else {
-            new Plans(ark()).confirm(ark().node().snapshot(), command);
+            new Plans(ark()).confirm(before, command);
         }
         return new CommandSubmitter(ark())
-                .service(command, wait, snapshot -> Progress.toService(snapshot, moved(snapshot), to));
+                .service(command, wait, now -> Progress.switchedOver(before, now, moved(now), to));
     }
 
     private int cancel() {
