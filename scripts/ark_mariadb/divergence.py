@@ -1,4 +1,4 @@
-"""Finds out whether the statements that a replica has logged by itself have changed its data."""
+"""Finds out whether a replica differs from its primary: by a statement that it has logged by itself, or by a filter."""
 
 from __future__ import annotations
 
@@ -52,6 +52,8 @@ class Divergence:
 
     def examine(self, mine: Status, its: Status | None) -> None:
         server, server_id = self.server, self.server.server_id()
+        if mine.filters and not self.ctx.exists(self.diverged_file):
+            server.write(self.diverged_file, f'it has replicated with {", ".join(mine.filters)}, which must be unset')
         examined = gtids(server.read(self.examined_file))
         for origin, number in gtids(mine.fields['history']).items():
             before = examined.get(origin, 0)

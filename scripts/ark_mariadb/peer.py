@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ark_database.common import LONG_SECONDS
 from ark_mariadb.gtid import gtids, includes, latest, replicated_part
 from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, Answer, Server, quoted
 
@@ -74,6 +75,7 @@ class Status:
         # Without what a replica has logged by itself. After a crash, its log may be one statement ahead of gtid_slave_pos.
         self.applied = latest(','.join([*foreign, fields['applied']])) if self.source else self.position
         self.delay = int(fields.get('SQL_Delay', '0'))
+        self.filters = [name.lower() for name, value in fields.items() if name.startswith('Replicate_') and value]
         self.receives = fields.get('Slave_IO_Running') == 'Yes'
         self.applies = fields.get('Slave_SQL_Running') == 'Yes'
         self.applies_by_gtid = self.applies and fields['Using_Gtid'] != 'No'
@@ -192,6 +194,7 @@ class Peer(Server):
 
     def copy(self, node: str, its: Status) -> None:
         """Loads a dump of the primary into a new directory, which replaces the data only when it is complete."""
+        self.await_end_of_prepared(node)
         self.ctx.log.warn(f'copying {node} into {self.data}')
         self.ctx.gate()
         if self.alive():
@@ -202,6 +205,7 @@ class Peer(Server):
             new.start([*self.options(), '--skip-networking', '--max-allowed-packet=1G', f'--tmpdir={self.own}'], shared=False)
             self.must(f'copy {node}', self.ctx.exec(['bash', '-o', 'pipefail', '-c', COPY, 'ark-copy', new.socket,
                                                      *self.account(node)], user=self.user, cwd='/', env=self.password()))
+            self.await_end_of_prepared(node)
             position = new.ask('select @@gtid_slave_pos as position').fields.get('position')
             if not position:
                 raise self.ctx.KitError('BROKEN', f'the copy of {node} has no GTID position. Next: read {new.log}')
@@ -211,6 +215,23 @@ class Peer(Server):
         finally:
             new.stop()
         self.move_in(new)
+
+    def await_end_of_prepared(self, node: str) -> None:
+        """A dump lacks the XA transactions that are prepared, and begins behind them in the binary log."""
+        deadline = self.ctx.time_left() - LONG_SECONDS * 1000
+        remaining = self.prepared_on(node)
+        while remaining:
+            if self.ctx.time_left() < deadline:
+                raise self.ctx.KitError('TRANSIENT', f'{node} has prepared XA transactions, which a copy would lack. Next, in MariaDB there:'
+                                                     ' XA RECOVER; then commit them or roll them back')
+            self.ctx.sleep(500)
+            remaining &= self.prepared_on(node)
+
+    def prepared_on(self, node: str) -> set[str]:
+        answer = self.ask_node(node, "xa recover format = 'SQL'")
+        if not answer.ok:
+            raise self.ctx.KitError('TRANSIENT', f'cannot list the XA transactions of {node}: {answer.error}')
+        return {row[-1] for row in answer.rows}
 
     def move_in(self, new: Server) -> None:
         self.must(f'flush {new.data}', self.as_user('sync', '-f', new.data))

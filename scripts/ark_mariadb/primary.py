@@ -50,7 +50,7 @@ class Primary(Replicated):
         self.end_sessions('to promote this replica')  # each keeps the domain that it began with, and may hold a backup's lock
         self.change('end replication', f'kill user {REPLICATOR}; reset slave all; set global rpl_semi_sync_master_enabled = OFF')
         self.admit_peers()
-        self.delete(self.source_file)
+        self.delete(self.source_file, self.received_file)
         self.record_term()
         if self.cluster.acknowledgers.count:
             self.wait_for_replicas()
@@ -93,14 +93,19 @@ class Primary(Replicated):
         self.change('accept writes', 'set global read_only = OFF')
 
     def quick_check(self) -> HealthWords:
-        fields, verdict = self.examine(self.status_query())
+        fields, verdict = self.examine(f'show master status; {self.status_query()}')
         if verdict:
             return verdict
         if fields['managed'] != '1':
             return health('drifted', 'MariaDB was started without replication, and needs a restart')
         if self.disk_is_full():
             return health('failed', f'the disk of {self.data} is full')
-        return healthy() if Status(fields).writable else health('failed', 'the primary is read-only')
+        if not Status(fields).writable:
+            return health('failed', 'the primary is read-only')
+        if filters := [name.lower() for name in ('Binlog_Do_DB', 'Binlog_Ignore_DB') if fields.get(name)]:
+            return healthy(f'{", ".join(filters)} keeps writes from the replicas. Next: remove it from {self.config} on all nodes;'
+                           f' ark resource restart {self.ctx.tag}; then rebuild the other copies')
+        return healthy()
 
     def lead(self) -> PrimaryStatus:
         mine, told = self.status(), self.cluster.acknowledgers

@@ -43,12 +43,16 @@ class Replica(Replicated):
             self.ctx.warn(str(error))
 
     def join(self, primary: str, acknowledges: bool) -> None:
-        if self.is_set_up(primary, acknowledges):
+        answer = self.ask(self.status_query()) if self.alive() else None
+        if answer and answer.ok and self.is_set_up(mine := Status(answer.fields), primary, acknowledges):
+            self.note_received(mine)
             Divergence(self).refuse()
         else:
             its = self.prepare(primary)
             self.admit_peers()
             self.delete(self.source_file)
+            if self.noted_position()[0] != self.cluster.term:  # this primary has all that counts
+                self.delete(self.received_file)
             self.change('sync the relay log', 'set global sync_relay_log = 1, global sync_relay_log_info = 1')
             self.replicate_from(primary, 'ON' if acknowledges else 'OFF', skip=local_part(its.position))
         self.await_connection(primary)
@@ -61,12 +65,18 @@ class Replica(Replicated):
         if rows and Term(*rows[0]).term == self.cluster.term:
             self.write(self.source_file, str(Term(*rows[0])))
 
-    def is_set_up(self, primary: str, acknowledges: bool) -> bool:
+    def note_received(self, mine: Status) -> None:
+        received = transactions(mine.received)
+        if not self.cluster.acknowledgers.count or received <= transactions(mine.applied):
+            return
+        source = self.read_term(self.source_file)
+        if source and received > transactions(source.start):
+            offset = source.at(mine.received)['offset']
+            if (source.term, offset) > self.noted_position():
+                self.write(self.received_file, f'{source.term} {offset}')
+
+    def is_set_up(self, mine: Status, primary: str, acknowledges: bool) -> bool:
         """Such a replica reconnects by itself."""
-        answer = self.ask(self.status_query()) if self.alive() else None
-        if not answer or not answer.ok:
-            return False
-        mine = Status(answer.fields)
         return (mine.source == self.members[primary] and mine.applies and mine.fields['Slave_IO_Running'] != 'No' and not mine.writable
                 and mine.acknowledges == acknowledges and mine.fields['admits'] == mine.fields['replica_settings'] == '1')
 

@@ -46,7 +46,8 @@ class Replicated(Peer):
     What MariaDB's semi-synchronous replication leaves to this class:
 
     - A replica acknowledges a commit that is only in its relay log, and starting replication discards that log. So the log is
-      synced, counts for the position, and is applied before a promotion or before replication is started again.
+      synced, counts for the position, and is applied before a promotion or before replication is started again. An administrator
+      may still discard it, so `follow` notes how far it reached, and a copy that has less has no position.
     - A statement on a replica, such as FLUSH PRIVILEGES, would take the number of the primary's next transaction. So each replica
       logs its own statements in a local domain, which is not replicated. If one of them has changed data, the copy has diverged.
     - The primary accepts the acknowledgement of any replica. So the password changes with the term, and a replica connects only
@@ -62,6 +63,7 @@ class Replicated(Peer):
         self.peer_user = REPLICATOR
         self.peer_password = f'{cluster.secret}-{cluster.term}'
         self.source_file = f'{self.data}/ark-source'  # the row of TERMS of the primary that fills the relay log
+        self.received_file = f'{self.data}/ark-received'  # the epoch and offset of commits that were only in the relay log
 
     def local_domain(self) -> int:
         return LARGEST_ID - self.server_id()
@@ -138,6 +140,17 @@ class Replicated(Peer):
             self.stop_primary()
         if not self.initialised():
             return 'empty'
+        position = self.read_position()
+        if (position['epoch'], position['offset']) < self.noted_position():
+            raise self.ctx.KitError('BROKEN', 'it has lost commits that it had acknowledged: START SLAVE and CHANGE MASTER discard the relay log.'
+                                              f' Next: start the last primary, or, at the risk of losing writes: rm {self.received_file}')
+        return position
+
+    def noted_position(self) -> tuple[int, int]:
+        epoch, offset = self.read(self.received_file).split() or ['0', '0']
+        return int(epoch), int(offset)
+
+    def read_position(self) -> CopyPosition:
         own = self.own_term()
         if own and not self.signal('0'):
             end = self.end_of_logs()

@@ -16,6 +16,7 @@ import io.genericark.kithost.child.Children;
 import io.genericark.process.ProcessMarker;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,56 @@ class MariadbWithDbaTest extends MariadbReplicas {
         set.rebuild(B);
         settle(C, B);
         assertThat(server(B).numbers()).contains("-2").doesNotContain("-1");
+    }
+
+    @Test
+    void aReplicaWhoseRelayLogWasDiscardedHasNoPosition() throws Exception {
+        begin(1, A, B);
+        server(B).ask("stop slave; change master to master_delay = 3600; start slave");
+        load.during(server(A)::inserts, () -> {});
+        set.follow(B);
+        set.kill(A);
+
+        server(B).ask("stop slave; change master to master_delay = 0; start slave");
+
+        assertThatThrownBy(() -> set.position(B)).hasMessageContainingAll("relay log", "start the last primary");
+        set.promote(A, 1);
+        settle(A, B);
+        assertThat(set.position(B)).isEqualTo(set.lead().position());
+    }
+
+    @Test
+    void aReplicaWithAFilterIsNotCurrent() throws Exception {
+        begin(1, A, B);
+        server(B).ask("stop slave; set global replicate_ignore_table = 'shop.numbers'; start slave");
+        load.during(server(A)::inserts, () -> {});
+
+        assertThatThrownBy(() -> set.prepareMove(B)).hasMessageContaining("replicate_ignore_table");
+        server(B).ask("stop slave; set global replicate_ignore_table = ''; start slave");
+        assertThatThrownBy(() -> set.follow(B)).hasMessageContaining("ark data rebuild db node-b");
+        set.awaitFollowing();
+    }
+
+    @Test
+    void aFilterOfTheBinaryLogIsAWarning() throws Exception {
+        define(A);
+        Files.writeString(server(A).config(), "binlog_ignore_db = shop\n", StandardOpenOption.APPEND);
+        set.create(A, 0);
+
+        assertThat(kit.quickCheck(set.on(A)).toString()).contains("binlog_ignore_db keeps writes from the replicas");
+    }
+
+    @Test
+    void noCopyIsMadeWithoutAPreparedTransaction() throws Exception {
+        begin(1, A, B);
+        server(A).ask("xa start 'x'; insert into shop.numbers values (-1); xa end 'x'; xa prepare 'x'");
+
+        assertThatThrownBy(() -> set.rebuild(B)).hasMessageContainingAll("prepared XA", "XA RECOVER");
+
+        server(A).ask("xa commit 'x'");
+        set.rebuild(B);
+        settle(A, B);
+        assertThat(server(B).numbers()).contains("-1");
     }
 
     @Test
