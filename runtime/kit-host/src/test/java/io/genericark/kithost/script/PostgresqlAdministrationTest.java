@@ -194,6 +194,20 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
     }
 
     @Test
+    void aBackupWhoseFilesAnotherProgramCopiesRefusesAMove() throws Exception {
+        Node a = new Node("node-a");
+        begin(a);
+        for (String sql :
+                List.of("set application_name = 'pgBackRest [backup]'", "select pg_backup_start('x', true)")) {
+            a.hold(sql);
+            assertThatThrownBy(() -> ReplicaSet.prepareMove(kit, a.context(), Side.OWNER))
+                    .hasMessageContaining("a base backup");
+            a.ask("select pg_terminate_backend(pid, 60000) from pg_stat_activity where wait_event = 'PgSleep'");
+            ReplicaSet.prepareMove(kit, a.context(), Side.OWNER);
+        }
+    }
+
+    @Test
     void theGuideAdoptsDebiansDatabase() throws Exception {
         assumeTrue(Services.CHOSEN_POSTGRESQL.isEmpty(), "needs Debian's server");
         Node a = new Node("node-a");
