@@ -140,6 +140,8 @@ class FailedReleaseIT {
         assertThat(cluster.node(B).ark("node", "released", "node-a", "--yes"))
                 .contains("nothing of dns2 runs on node-a");
         cluster.awaitInService(dns, B);
+        // node-a joins again, which would end a move that is being prepared
+        eventually().until(() -> !joined(cluster.anyNode().snapshot().state()).equals(joined(state)));
         cluster.switchover(BYSTANDER, A);
     }
 

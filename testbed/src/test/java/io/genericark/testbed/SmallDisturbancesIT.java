@@ -88,6 +88,8 @@ class SmallDisturbancesIT {
             owner.start();
             cluster.awaitEvent(owner, "is protected again on node-a");
             accepted(owner, new Command.SetMode(A, NodeMode.ONLINE));
+            // a service that ends before its first check is restored, not recovered
+            eventually().until(() -> isChecked(owner));
             Signals.process(cluster.service().daemon(A.value()).orElseThrow(), Signal.KILL);
             eventually().until(() -> cluster.words().contains("start node-a"));
             cluster.awaitInService(A);
@@ -100,6 +102,10 @@ class SmallDisturbancesIT {
             cluster.service().install(scripts);
         }
         cluster.awaitEvent(owner, "has a new kit sample");
+    }
+
+    private static boolean isChecked(TestNode owner) throws IOException {
+        return owner.snapshot().node().resources().values().stream().anyMatch(local -> local.checkedMillisAgo() >= 0);
     }
 
     private static void script(Path file, String body) throws IOException {
