@@ -38,6 +38,7 @@ class DataDirectory:
         self.own = self.data + '.ark'
         self.user: str = ctx.param('user')
         self.replicated = f'{self.own}/replicated'  # the data is, or was, under the policy replication
+        self.wanted = f'{self.own}/member'  # this node's member resource is in service
         if not self.data.startswith('/'):
             raise ctx.KitError('NOT_STARTED', f"data-directory '{data}' is not an absolute path below /")
 
@@ -85,14 +86,20 @@ class DataDirectory:
 
 
 class FormerMember(DataDirectory):
-    """A member resource whose server has gone over to a resource with the policy replication. It changes nothing."""
+    """A member resource whose server has gone over to a resource with the policy replication. It leaves that server alone."""
 
     def restore(self) -> None:
         self.ctx.log.info('a resource with the policy replication runs this server')
+        self.write(self.wanted)
 
-    remove = recover = restore
+    recover = restore
+
+    def remove(self) -> None:
+        self.delete(self.wanted)
 
     def quick_check(self) -> HealthWords:
+        if not self.ctx.exists(self.wanted):
+            return removed_member()
         tag = self.ctx.tag
         return healthy(f'this member is no longer needed. Next: ark remove {tag}; ark resource delete {tag}')
 
@@ -104,6 +111,11 @@ class FormerMember(DataDirectory):
 
 def health(word: Literal['drifted', 'failed', 'unanswered', 'unknown'], reason: str) -> HealthWords:
     return {'health': word, 'reason': reason}
+
+
+def removed_member() -> HealthWords:
+    """Its server may run on for another resource. A healthy check would have the member removed by force, which kills that server."""
+    return health('failed', 'this member has been removed')
 
 
 def healthy(warning: str = '') -> HealthWords:

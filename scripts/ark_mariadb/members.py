@@ -17,7 +17,7 @@ from __future__ import annotations
 
 import time
 
-from ark_database.common import health, healthy
+from ark_database.common import health, healthy, removed_member
 from ark_mariadb.gtid import includes
 from ark_mariadb.peer import COMPLETE, STATUS, WAIT_FOR_EVER, Peer, Status
 
@@ -32,7 +32,6 @@ class MemberBased(Peer):
     def __init__(self, ctx: Context, data: str, socket: str) -> None:
         super().__init__(ctx, data, socket)
         self.claim = f'{self.own}/primary'
-        self.wanted = f'{self.own}/member'
         self.up_to_date = f'{self.own}/up-to-date'
         self.asynchronous = f'{self.own}/asynchronous'  # when last seen, the primary did not wait for replicas
 
@@ -155,6 +154,8 @@ class Member(MemberBased):
             self.stop()
 
     def quick_check(self) -> HealthWords:
+        if not self.ctx.exists(self.wanted) and (self.claimed() or not self.initialised()):
+            return removed_member()
         if self.claimed():
             return healthy()
         now = self.clock()

@@ -15,7 +15,7 @@ from __future__ import annotations
 import json
 import time
 
-from ark_database.common import health, healthy, last_line
+from ark_database.common import health, healthy, last_line, removed_member
 from ark_postgresql.repair import Repairable
 from ark_postgresql.streaming import SYNCHRONOUS, Position, Status
 
@@ -32,7 +32,6 @@ class MemberBased(Repairable):
     def __init__(self, ctx: Context) -> None:
         super().__init__(ctx)
         self.promoting = f'{self.own}/promoting'
-        self.wanted = f'{self.own}/member'
         self.seen = f'{self.own}/seen.json'
         self.asynchronous = f'{self.own}/asynchronous'  # when last seen, the primary did not wait for standbys
 
@@ -131,6 +130,8 @@ class Member(MemberBased):
         self.start()
 
     def quick_check(self) -> HealthWords:
+        if not self.ctx.exists(self.wanted) and (self.is_primarys() or not self.initialised()):
+            return removed_member()
         if self.is_primarys():
             return healthy()
         if not self.initialised():

@@ -4,7 +4,6 @@ import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.accepted;
 import static io.genericark.testbed.TestCluster.eventually;
-import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
@@ -56,7 +55,7 @@ class NlbHealthIT {
     void putInServiceOnA(TestCluster cluster) throws Exception {
         for (var id : List.of(A, B)) {
             if (!plugins(cluster.node(id)).contains("nlb-health")) {
-                assertThat(cluster.node(id).ark("plugin", "install", kitJar().toString()))
+                assertThat(cluster.node(id).ark("plugin", "install", TestNode.kitJar("nlb-health").toString()))
                         .contains("kit nlb-health");
             }
         }
@@ -161,14 +160,6 @@ class NlbHealthIT {
 
     private static List<String> plugins(TestNode node) {
         return node.ark("plugin", "list", "-o", "name").lines().toList();
-    }
-
-    private static Path kitJar() throws IOException {
-        var dist = TestNode.distribution();
-        require(dist.isPresent(), "there is no distribution; mvn package makes it");
-        try (var plugins = Files.newDirectoryStream(dist.orElseThrow().resolve("plugins"), "nlb-health-*.jar")) {
-            return plugins.iterator().next();
-        }
     }
 
     private static SortedMap<String, String> parameters(int port) {

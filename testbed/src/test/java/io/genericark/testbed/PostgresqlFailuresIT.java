@@ -48,6 +48,9 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
         database = new ReplicatedPostgresql(cluster, NODES, root, PG);
         servers = database.servers;
         cluster.node(B).configureToo("ark.metrics.listen = \"" + metrics + "\"");
+        for (var node : NODES) {
+            Files.copy(TestNode.kitJar("nlb-health"), cluster.node(node).home().resolve("plugins/nlb-health.jar"));
+        }
         cluster.start();
         database.create();
     }
@@ -141,13 +144,14 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
                 eventually()
                         .untilAsserted(
                                 () -> assertThat(get(metrics + "/metrics").body())
-                                        .containsPattern("ark_copy_replay_lag\\{.*node-c.*} \\d{7}")
-                                        .containsPattern("ark_copy_lag\\{.*node-c.*} \\d{1,5}\n"));
+                                        .containsPattern("ark_copy_replay_lag\\{.*node-c.*} (\\d{7}|\\S+E\\d)")
+                                        .containsPattern("ark_copy_lag\\{.*node-c.*} \\d{1,5}(\\.0)?\n"));
             }
             eventually().until(() -> get(replica + "?lag=1MB").statusCode() == 200);
         } finally {
             cluster.node(B).ark("remove", "probe", "--yes");
-            cluster.node(B).ark("resource", "delete", "probe", "--yes");
+            cluster.node(B).ark("resource", "undepend", "probe", "pg");
+            eventually().until(() -> cluster.node(B).ark("resource", "delete", "probe").contains("probe deleted"));
         }
     }
 
@@ -250,6 +254,8 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
             }
             older.begin();
             var postmaster = older.servers.postmaster(A);
+            cluster.node(B).ark("remove", "older-" + A, "--yes");
+            cluster.restore(new Tag("older-" + A), A);
 
             cluster.node(B).ark("resource", "set", "older", "--policy", "replication=synchronous");
             eventually().until(() -> older.replication().isOn());

@@ -1,6 +1,7 @@
 package io.genericark.testbed;
 
 import static io.genericark.testbed.TestCluster.eventually;
+import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminClient;
@@ -183,6 +184,15 @@ final class TestNode {
         return root == null
                 ? Optional.empty()
                 : Optional.of(Path.of(root, "build", "dist")).filter(dist -> Files.isDirectory(dist.resolve("lib")));
+    }
+
+    /** The jar of a shipped kit. Test nodes begin without any. */
+    static Path kitJar(String kit) throws IOException {
+        var dist = distribution();
+        require(dist.isPresent(), "there is no distribution; mvn package makes it");
+        try (var plugins = Files.newDirectoryStream(dist.orElseThrow().resolve("plugins"), kit + "-*.jar")) {
+            return plugins.iterator().next();
+        }
     }
 
     /** Without a distribution the class path of the test. */

@@ -67,6 +67,7 @@ class FirstAttemptsTest {
             "remote.js", CARELESS.formatted("remote: true"),
             "address.js", CARELESS.formatted("address: true"),
             "route.js", CARELESS.formatted("") + "const move = ['aws', 'ec2', 'replace-route'];",
+            "shared.js", CARELESS.formatted("") + "const options = { shared: true };",
             "pid.js",
                     "export const restore = (ctx) => ctx.spawn(['sleep', '600']);\nexport const remove = (ctx) => ctx.removeFile('SHOPCTL.pid');",
             "unchecked.js", "export const restore = () => false;\nexport const remove = (ctx) => ctx.exec(['false']);");
@@ -337,5 +338,12 @@ class FirstAttemptsTest {
         run("route", KitAction.RESTORE);
 
         assertDoubted(removeWithFailingStop("route"));
+    }
+
+    @Test
+    void aKitThatSharesAServerWithoutSayingSoIsOnlyDoubted() throws IOException {
+        run("shared", KitAction.RESTORE);
+
+        assertDoubted(removeWithFailingStop("shared"));
     }
 }

@@ -179,7 +179,7 @@ final class ActionRun implements HostContext {
                 this,
                 timeout -> check(catalogue, kit, timeout),
                 new CheckRecord(settings.adapters().state().resolve("checks"), request, log),
-                () -> catalogue.mayMoveRoutes(kit));
+                () -> catalogue.mayStayHealthy(kit));
         confirmation.beforeAction();
         reportedFailure = Optional.empty();
         try {

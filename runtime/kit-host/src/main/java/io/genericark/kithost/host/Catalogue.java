@@ -173,14 +173,14 @@ public final class Catalogue {
                 .isPresent();
     }
 
-    /** See {@link RouteKits}. */
-    boolean mayMoveRoutes(RecoveryKit kit) {
+    /** See {@link UndeclaredKits}. */
+    boolean mayStayHealthy(RecoveryKit kit) {
         String name = kit.descriptor().name();
         Optional<Path> entry =
                 isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name);
         return entry.filter(Files::exists).isPresent()
-                ? RouteKits.mayBeOne(entry.orElseThrow())
-                : RouteKits.mayBeOne(kit);
+                ? UndeclaredKits.mayStayHealthy(entry.orElseThrow())
+                : UndeclaredKits.mayStayHealthy(kit);
     }
 
     String whyNotInstalled(String name) {

@@ -55,24 +55,24 @@ final class Confirmation {
     private final KitContext ctx;
     private final Checker checker;
     private final CheckRecord record;
-    private final BooleanSupplier mayMoveRoutes;
+    private final BooleanSupplier mayStayHealthy;
     private List<Finding> doubts = List.of();
     private boolean ranBefore;
 
-    /** @param mayMoveRoutes whether the kit may leave a route or record to the next node without declaring that */
+    /** @param mayStayHealthy whether the kit may leave a route, a record or a shared server in place without declaring that */
     Confirmation(
             RecoveryKit kit,
             ActionRequest request,
             KitContext ctx,
             Checker checker,
             CheckRecord record,
-            BooleanSupplier mayMoveRoutes) {
+            BooleanSupplier mayStayHealthy) {
         this.kit = kit;
         this.request = request;
         this.ctx = ctx;
         this.checker = checker;
         this.record = record;
-        this.mayMoveRoutes = mayMoveRoutes;
+        this.mayStayHealthy = mayStayHealthy;
     }
 
     /** A failover has no time for this. */
@@ -139,7 +139,7 @@ final class Confirmation {
         Outcome expected = whenStopped.orElse(Outcome.FAILED);
         KitCall.Answer seen = check(timeoutFor(expected));
         if (isRunning(seen)) {
-            boolean isProven = isDeclared() || (whenStopped.isPresent() && !mayMoveRoutes.getAsBoolean());
+            boolean isProven = isDeclared() || (whenStopped.isPresent() && !mayStayHealthy.getAsBoolean());
             seen = awaitStop(seen, isProven ? ctx.timeLeft() : BRIEFLY, expected);
             if (isProven && isRunning(seen)) {
                 return KitCall.Answer.of(

@@ -213,6 +213,9 @@ class MariadbReplicationTest {
         Node b = new Node("node-b");
         begin(a, b);
         long server = Services.pid(a.server.pidFile());
+        kit.remove(a.member());
+        assertThat(kit.quickCheck(a.member())).as("next to the primary").isInstanceOf(Health.Failed.class);
+        kit.restore(a.member());
         ReplicaSet set = new ReplicaSet(kit, Map.of(a.name, a::primary, b.name, b::primary));
 
         load.during(a.server::inserts, () -> {
@@ -224,6 +227,7 @@ class MariadbReplicationTest {
         for (Node node : nodes) {
             assertThat(kit.quickCheck(node.member()).toString()).contains("no longer needed");
             kit.remove(node.member());
+            assertThat(kit.quickCheck(node.member())).isInstanceOf(Health.Failed.class);
         }
         assertThat(Services.runs(server)).isTrue();
         load.during(a.server::inserts, a::die);

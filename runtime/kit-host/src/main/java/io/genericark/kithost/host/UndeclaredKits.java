@@ -11,19 +11,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Recognises kits that may move a route or a record, but do not declare it: those written for earlier versions, or for LifeKeeper. Their
- * check stays healthy until the next node has taken over, so it must not fail their remove. Reads files.
+ * Recognises kits that may move a route or a record, or share a server between resources, but do not declare it: those written for earlier
+ * versions, or for LifeKeeper. Their check can stay healthy after a remove, so it must not fail that remove. Reads files.
  */
-final class RouteKits {
+final class UndeclaredKits {
     private static final int LONGEST_READ = 1024 * 1024;
     private static final Pattern SIGNS = Pattern.compile("(?i)(replace|create)[-_]?(transit[-_]?gateway[-_]?)?route\\b"
             + "|change[-_]?resource[-_]?record[-_]?sets|associate[-_]?address|assign[-_]?private[-_]?ip|nsupdate"
-            + "|software/amazon/awssdk/services/(ec2|route53)|io/genericark/aws/");
+            + "|software/amazon/awssdk/services/(ec2|route53)|io/genericark/aws/"
+            + "|[(,{]\\s*shared\\s*[=:]\\s*(?!false)\\w");
 
-    private RouteKits() {}
+    private UndeclaredKits() {}
 
     /** For a kit in Java. */
-    static boolean mayBeOne(RecoveryKit kit) {
+    static boolean mayStayHealthy(RecoveryKit kit) {
         Class<?> type = kit.getClass();
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
             return !Catalogue.IamPolicy.of(kit).isEmpty() || (in != null && hasSigns(in));
@@ -33,7 +34,7 @@ final class RouteKits {
     }
 
     /** For the file or directory of a script. */
-    static boolean mayBeOne(Path script) {
+    static boolean mayStayHealthy(Path script) {
         try (Stream<Path> files = Files.walk(script.toRealPath(), 2)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 try (InputStream in = Files.newInputStream(file)) {
