@@ -55,7 +55,11 @@ class NlbHealthIT {
     void putInServiceOnA(TestCluster cluster) throws Exception {
         for (var id : List.of(A, B)) {
             if (!plugins(cluster.node(id)).contains("nlb-health")) {
-                assertThat(cluster.node(id).ark("plugin", "install", TestNode.kitJar("nlb-health").toString()))
+                assertThat(cluster.node(id)
+                                .ark(
+                                        "plugin",
+                                        "install",
+                                        TestNode.kitJar("nlb-health").toString()))
                         .contains("kit nlb-health");
             }
         }

@@ -151,7 +151,9 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
         } finally {
             cluster.node(B).ark("remove", "probe", "--yes");
             cluster.node(B).ark("resource", "undepend", "probe", "pg");
-            eventually().until(() -> cluster.node(B).ark("resource", "delete", "probe").contains("probe deleted"));
+            eventually()
+                    .until(() ->
+                            cluster.node(B).ark("resource", "delete", "probe").contains("probe deleted"));
         }
     }
 
