@@ -96,8 +96,7 @@ class RatisConsensusTest {
 
     @Test
     void aPeerThatMissedAPurgedLogIsBroughtUpByASnapshot() throws Exception {
-        try (Trio trio =
-                Trio.started(root, NO_SNAPSHOT)) { // the bytes of the entries cause snapshots, not their number
+        try (Trio trio = Trio.started(root, 1_000)) { // the bytes of the entries cause snapshots, not their number
             PeerId late = trio.follower();
             trio.stop(late);
             String large = "x".repeat(50_000);
