@@ -35,7 +35,7 @@ class RecoveryIT {
                 awaitAnswer(a, "status", ": idle");
                 a.ark("resource", "create", "late", "--kit", SampleService.KIT);
                 var before = a.snapshot().state();
-                assertThat(a.ark("cluster", "recover", "--yes")).contains("the cluster has quorum");
+                awaitAnswer(a, "cluster recover --yes", "the cluster has quorum");
                 powerOff(cluster);
                 var oldStore = Files.move(store, root.resolve("old-store"));
                 Files.createDirectory(store);
