@@ -140,6 +140,10 @@ class Primary(Replicated):
             if not is_asked:  # refused until a former primary has recovered from its crash
                 self.ctx.gate()
                 is_asked = self.run('pg_ctl', '-D', self.data, '-s', '-W', 'promote').ok
+                for _ in range(20 if is_asked else 0):  # clients wait, and each query would start two processes
+                    if not self.ctx.exists(self.signal):
+                        break
+                    self.ctx.sleep(5)
             self.ctx.sleep(pause)
             row, error = self.query(f'select ({HISTORY}) where not pg_is_in_recovery()')
             if any(row):

@@ -257,7 +257,7 @@ class Server(DataDirectory):
     def shut_down(self, seconds: int) -> None:
         """PostgreSQL waits for its archiver without a limit. That gets the time between two checks, once all else is done."""
         if [pid for pid in self.postmasters(self.user) if self.ctx.kill(pid, 'INT')]:
-            for _ in range(30):  # pg_ctl looks only every 100 ms
+            for _ in range(60):  # pg_ctl looks only every 100 ms
                 self.ctx.sleep(10)
                 if not self.ctx.exists(f'{self.data}/postmaster.pid') and not self.alive():
                     return

@@ -101,7 +101,7 @@ class Standby(Replicated):
     def follows(self, primary: str) -> bool:
         attempts = 0
         while attempts < 30:
-            self.ctx.sleep(20 + 20 * attempts)
+            self.ctx.sleep(max(60, 20 + 20 * attempts))  # it needs that long to connect, and a query competes with it
             status = self.status()
             if 'primary_conninfo' in status.overridden:
                 self.reset_conninfo()
