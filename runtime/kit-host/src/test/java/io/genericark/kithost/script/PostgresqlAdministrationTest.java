@@ -269,6 +269,8 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
         begin(a, b);
         onNode(a, backUp.get(2));
         a.ask("insert into t values (1)");
+        // pgBackRest needs a backup that has ended in an earlier second.
+        a.ask("select pg_sleep_until(date_trunc('second', now()) + interval '1 s')");
         String target = a.ask("select clock_timestamp()");
         a.ask("insert into t values (-1)");
         onNode(a, "pgbackrest --stanza=pg check");
