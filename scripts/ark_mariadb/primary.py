@@ -93,7 +93,7 @@ class Primary(Replicated):
         self.change('accept writes', 'set global read_only = OFF')
 
     def quick_check(self) -> HealthWords:
-        fields, verdict = self.examine(f'show master status; {self.status_query()}')
+        fields, verdict = self.examine(self.status_query())
         if verdict:
             return verdict
         if fields['managed'] != '1':
@@ -102,7 +102,8 @@ class Primary(Replicated):
             return health('failed', f'the disk of {self.data} is full')
         if not Status(fields).writable:
             return health('failed', 'the primary is read-only')
-        if filters := [name.lower() for name in ('Binlog_Do_DB', 'Binlog_Ignore_DB') if fields.get(name)]:
+        log = self.ask('show master status', 2000).fields if fields['stalled'] == '0' else {}  # it queues behind a commit that waits
+        if filters := [name.lower() for name in ('Binlog_Do_DB', 'Binlog_Ignore_DB') if log.get(name)]:
             return healthy(f'{", ".join(filters)} keeps writes from the replicas. Next: remove it from {self.config} on all nodes;'
                            f' ark resource restart {self.ctx.tag}; then rebuild the other copies')
         return healthy()

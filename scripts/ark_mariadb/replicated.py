@@ -204,12 +204,16 @@ class Replicated(Peer):
         before: list[int] = []
         deadline = 0
         while True:  # for as long as the replicas that are behind make progress
-            behind = [offset for offset in (transactions(its.received) for its in self.replicas().values()) if offset < end]
+            replicas = self.replicas()
+            behind = [offset for offset in (transactions(its.received) for its in replicas.values()) if offset < end]
             if behind != before:
                 before, deadline = behind, max(self.ctx.time_left() - 5000, 20000)
             if not behind or self.ctx.time_left() < deadline:
                 break
             self.ctx.sleep(50)
+        # Administrators may write despite read_only, and a plain shutdown does not send their last commits. This one would wait for a dead replica.
+        if answer.ok and not behind and 0 < Status(answer.fields).replicas <= len(replicas):
+            self.ask('shutdown wait for all slaves')
         self.stop()
 
     def replicas(self) -> dict[str, Status]:

@@ -1,5 +1,6 @@
 package io.genericark.kithost;
 
+import io.genericark.kitclient.plugins.PythonImports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,11 @@ public final class SampleKits {
         try (var entries = Files.newDirectoryStream(DIRECTORY, kit + "{,.*}")) {
             for (Path entry : entries) {
                 Files.createSymbolicLink(scripts.resolve(DIRECTORY.relativize(entry)), entry);
+                for (Path helper : PythonImports.of(entry)) {
+                    Path copy = scripts.resolve(DIRECTORY.relativize(helper));
+                    Files.createDirectories(copy.resolveSibling(""));
+                    Files.copy(helper, copy);
+                }
             }
         }
         return scripts;
