@@ -48,8 +48,8 @@ class Primary(Replicated):
         """The term is written without waiting, because replicas connect only later."""
         self.change('leave the local domain', 'set global gtid_domain_id = 0')
         self.end_sessions('to promote this replica')  # each keeps the domain that it began with, and may hold a backup's lock
+        self.admit_peers()  # first, or a replica of an earlier term could connect again with its password
         self.change('end replication', f'kill user {REPLICATOR}; reset slave all; set global rpl_semi_sync_master_enabled = OFF')
-        self.admit_peers()
         self.delete(self.source_file, self.received_file)
         self.record_term()
         if self.cluster.acknowledgers.count:

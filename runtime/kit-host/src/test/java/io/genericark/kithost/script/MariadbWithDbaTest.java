@@ -156,7 +156,12 @@ class MariadbWithDbaTest extends MariadbReplicas {
     }
 
     private void switchOver(String from, String to, String third) throws Exception {
-        load.during(server(from)::inserts, () -> set.kitOf(from).remove(set.on(from)));
+        if (set.kitOf(from).equals(kit)) {
+            load.during(server(from)::inserts, () -> kit.remove(set.on(from)));
+        } else { // 0.3.0 may not send what an administrator commits during the shutdown
+            load.during(server(from)::inserts, () -> {});
+            set.kitOf(from).remove(set.on(from));
+        }
         Position last = set.position(from);
         assertThat(List.of(set.position(to), set.position(third))).containsOnly(last);
         set.promote(to, 1);
