@@ -15,6 +15,7 @@
 
   <dependencies>
     <dependency><groupId>io.genericark</groupId><artifactId>plugin-api</artifactId></dependency>
+    <dependency><groupId>io.genericark</groupId><artifactId>runtime-base</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ec2</artifactId>
       <exclusions>
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>

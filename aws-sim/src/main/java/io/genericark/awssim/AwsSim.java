@@ -158,6 +158,11 @@ public final class AwsSim implements AutoCloseable {
             return faults.onTraffic(region).contains(new FaultEffect.Cut(peering.value()));
         }
 
+        @Override
+        public Duration readLag(String region) {
+            return faults.longestLag(region);
+        }
+
         /** The longest of several. */
         @Override
         public Duration convergence(String region) {

@@ -11,6 +11,7 @@ import io.genericark.awssim.faults.Faults;
 import io.genericark.awssim.faults.RequestQuota;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class RequestQuotaTest {
     private int passedDns(String action, int calls) {
         int passed = 0;
         for (int i = 0; i < calls; i++) {
-            boolean there = faults.take("route53", new Scope("us-east-1", action, CALLER))
+            boolean there = faults.take("route53", new Scope("us-east-1", action, CALLER), List.of())
                     .effect()
                     .isEmpty();
             passed += there ? 1 : 0;

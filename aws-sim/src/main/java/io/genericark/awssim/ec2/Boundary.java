@@ -25,6 +25,10 @@ record Boundary(Region region, String account) {
 
     private static final Set<String> READS = Set.of("Describe", "Get", "Search");
 
+    static boolean isRead(String action) {
+        return READS.stream().anyMatch(action::startsWith);
+    }
+
     boolean sees(Resource resource) {
         return region.ownership().isVisible(resource.id(), account);
     }
@@ -44,8 +48,7 @@ record Boundary(Region region, String account) {
         if (!region.ownership().isVisible(id, account)) {
             throw IdForms.missing(id.value());
         }
-        boolean isRead = READS.stream().anyMatch(action::startsWith);
-        if (!isRead && !mayUse(action, id) && !region.ownership().of(id).equals(account)) {
+        if (!isRead(action) && !mayUse(action, id) && !region.ownership().of(id).equals(account)) {
             throw unauthorized();
         }
     }

@@ -1,6 +1,7 @@
 package io.genericark.awssim.ec2;
 
 import io.genericark.awssim.http.QueryParameters;
+import io.genericark.awssim.http.ReadFaults;
 import io.genericark.awssim.http.Xml;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.Resource;
@@ -21,7 +22,13 @@ import java.util.stream.Stream;
 
 /** The input and output of an action: the draft of its region, the parameters, and the reply. */
 record Ec2Call(
-        AwsWorld world, Region region, Boundary boundary, Set<Variant> variants, QueryParameters parameters, Xml xml) {
+        AwsWorld world,
+        Region region,
+        Boundary boundary,
+        Set<Variant> variants,
+        ReadFaults faults,
+        QueryParameters parameters,
+        Xml xml) {
 
     boolean is(Variant variant) {
         return variants.contains(variant);

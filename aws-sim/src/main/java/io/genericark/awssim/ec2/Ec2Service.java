@@ -7,6 +7,7 @@ import io.genericark.awssim.http.Xml;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.Region;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,7 +40,12 @@ public final class Ec2Service implements AwsService {
         }
         String account =
                 world.accounts().of(call.scope().accessKeyId(), world.clock().instant());
+        Duration lag = call.readFaults().lag();
         try {
+            if (lag.isPositive() && Boundary.isRead(call.action())) {
+                return world.readPast(
+                        call.scope().region(), lag, region -> perform(call, action, new Boundary(region, account)));
+            }
             return world.change(
                     call.scope().region(),
                     region -> tokens.once(call, account, () -> perform(call, action, new Boundary(region, account))));
@@ -55,7 +61,7 @@ public final class Ec2Service implements AwsService {
         boundary.check(call.action(), call.parameters());
         region.ownership().actFor(boundary.account());
         Xml xml = Xml.document(call.action() + "Response", NAMESPACE).text("requestId", call.requestId());
-        action.run(new Ec2Call(world, region, boundary, variants, call.parameters(), xml));
+        action.run(new Ec2Call(world, region, boundary, variants, call.readFaults(), call.parameters(), xml));
         region.ownership().remember();
         if (call.parameters().isTrue("DryRun")) {
             throw dryRun();

@@ -23,8 +23,15 @@ record Page<T>(List<T> items, Optional<String> nextToken) {
             throw AwsError.invalidValue("Value ( " + size + " ) for parameter maxResults is invalid. Expecting a value"
                     + " between " + SMALLEST + " and " + largest + ".");
         }
-        int start = call.parameters().find("NextToken").map(Page::decode).orElse(0);
+        Optional<String> token = call.parameters().find("NextToken");
+        if (call.faults().hasShortPages()
+                && size != Integer.MAX_VALUE
+                && !call.get("Action").startsWith("Search")) {
+            size = token.isEmpty() ? 0 : size / 2;
+        }
+        int start = token.map(Page::decode).orElse(0);
         int end = (int) Math.min(all.size(), (long) start + size);
+        call.faults().count(Math.max(0, end - start));
         return new Page<>(
                 all.subList(Math.min(start, end), end), end < all.size() ? Optional.of(encode(end)) : Optional.empty());
     }

@@ -6,8 +6,10 @@ import java.time.Duration;
 /**
  * A fault and the calls that it affects, or the region whose packets it affects. Made with {@code Fault.on(region, action)}, for example
  * {@code Fault.on("us-west-2", "ReplaceRoute").throttle().times(2)}. Lasts until cleared unless limited by {@link #times}.
+ *
+ * @param resource an id that the call must name, or {@link #ANY}
  */
-public record Fault(Scope scope, FaultEffect effect, double probability, int times) {
+public record Fault(Scope scope, FaultEffect effect, double probability, int times, String resource) {
     /** Matches every region, action or caller. */
     public static final String ANY = "*";
 
@@ -30,12 +32,17 @@ public record Fault(Scope scope, FaultEffect effect, double probability, int tim
 
     /** Affects only the next {@code count} matching calls. */
     public Fault times(int count) {
-        return new Fault(scope, effect, probability, count);
+        return new Fault(scope, effect, probability, count, resource);
     }
 
     /** Affects each matching call with this probability. */
     public Fault withProbability(double changed) {
-        return new Fault(scope, effect, changed, times);
+        return new Fault(scope, effect, changed, times, resource);
+    }
+
+    /** Affects only calls that have this id among their parameters. */
+    public Fault about(String id) {
+        return new Fault(scope, effect, probability, times, id);
     }
 
     public boolean isUnlimited() {
@@ -84,6 +91,18 @@ public record Fault(Scope scope, FaultEffect effect, double probability, int tim
             return with(new FaultEffect.Latency(delay));
         }
 
+        public Fault stale(Duration lag) {
+            return with(new FaultEffect.Stale(lag));
+        }
+
+        public Fault shortPages() {
+            return with(new FaultEffect.ShortPages());
+        }
+
+        public Fault slowLists(Duration perObject) {
+            return with(new FaultEffect.SlowLists(perObject));
+        }
+
         public Fault lostReply() {
             return with(new FaultEffect.LostReply());
         }
@@ -122,7 +141,7 @@ public record Fault(Scope scope, FaultEffect effect, double probability, int tim
         }
 
         public Fault with(FaultEffect effect) {
-            return new Fault(this, effect, 1, UNLIMITED);
+            return new Fault(this, effect, 1, UNLIMITED, ANY);
         }
     }
 }

@@ -26,6 +26,18 @@ public sealed interface FaultEffect {
     /** Nothing is performed or answered until the faults are cleared; then the connection is closed. */
     record Hang() implements FaultEffect {}
 
+    /** Changes how EC2 answers a read; adds to other effects. */
+    sealed interface OnRead extends FaultEffect {}
+
+    /** The answer shows the region as it was this long ago, but not before the fault was added. */
+    record Stale(Duration lag) implements OnRead {}
+
+    /** The first page is empty, and the others have half of what was asked for. */
+    record ShortPages() implements OnRead {}
+
+    /** The answer takes this long for each object that it lists. */
+    record SlowLists(Duration perObject) implements OnRead {}
+
     /** What goes wrong with packets, and with no call: without probability or number, until removed. */
     sealed interface OnTraffic extends FaultEffect {}
 

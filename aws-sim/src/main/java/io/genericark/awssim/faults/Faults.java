@@ -2,6 +2,8 @@ package io.genericark.awssim.faults;
 
 import io.genericark.awssim.faults.Fault.Scope;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,8 @@ public final class Faults {
     public record FaultId(int value) {}
 
     /** The effect of the faults on one call: a delay, then perhaps an effect. {@code cleared} opens when the faults are cleared. */
-    public record Verdict(Duration delay, Optional<FaultEffect> effect, CountDownLatch cleared) {}
+    public record Verdict(
+            Duration delay, List<FaultEffect.OnRead> onRead, Optional<FaultEffect> effect, CountDownLatch cleared) {}
 
     public synchronized FaultId add(Fault fault) {
         FaultId id = new FaultId(++lastId);
@@ -71,6 +74,15 @@ public final class Faults {
                 .toList();
     }
 
+    /** How old the oldest answer of a region may be. */
+    public synchronized Duration longestLag(String region) {
+        return active.values().stream()
+                .filter(fault -> fault.scope().isOn(region))
+                .map(fault -> fault.effect() instanceof FaultEffect.Stale(var lag) ? lag : Duration.ZERO)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
+
     public synchronized Map<FaultId, Fault> active() {
         return new LinkedHashMap<>(active);
     }
@@ -97,25 +109,31 @@ public final class Faults {
 
     /** Decides for one call of EC2 and uses up limited faults. */
     public Verdict take(Scope call) {
-        return take("ec2", call);
+        return take("ec2", call, List.of());
     }
 
-    /** The same for a call of another service, which has another quota. */
-    public synchronized Verdict take(String service, Scope call) {
+    /** The same for a call of another service, which has another quota, with the values of its parameters. */
+    public synchronized Verdict take(String service, Scope call, Collection<String> named) {
         Duration delay = Duration.ZERO;
+        List<FaultEffect.OnRead> onRead = new ArrayList<>();
         for (Map.Entry<FaultId, Fault> entry : active().entrySet()) {
-            if (!strikes(entry.getKey(), entry.getValue(), call)) {
+            Fault fault = entry.getValue();
+            boolean isNamed = fault.resource().equals(Fault.ANY) || named.contains(fault.resource());
+            if (!isNamed || !strikes(entry.getKey(), fault, call)) {
                 continue;
             }
-            if (!(entry.getValue().effect() instanceof FaultEffect.Latency latency)) {
-                return new Verdict(delay, Optional.of(entry.getValue().effect()), cleared);
+            if (fault.effect() instanceof FaultEffect.Latency latency) {
+                delay = delay.plus(latency.delay());
+            } else if (fault.effect() instanceof FaultEffect.OnRead effect) {
+                onRead.add(effect);
+            } else {
+                return new Verdict(delay, onRead, Optional.of(fault.effect()), cleared);
             }
-            delay = delay.plus(latency.delay());
         }
         Optional<FaultEffect> overdrawn = quota.take(service, call)
                 ? Optional.empty()
                 : Optional.of(Fault.on(call.region(), call.action()).throttle().effect());
-        return new Verdict(delay, overdrawn, cleared);
+        return new Verdict(delay, onRead, overdrawn, cleared);
     }
 
     private boolean strikes(FaultId id, Fault fault, Scope call) {

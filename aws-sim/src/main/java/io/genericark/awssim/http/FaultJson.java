@@ -25,7 +25,8 @@ record FaultJson(
         @Nullable String code,
         @Nullable Integer status,
         @Nullable Long millis,
-        @Nullable String attachment) {
+        @Nullable String attachment,
+        @Nullable String resource) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -58,7 +59,8 @@ record FaultJson(
                 error == null ? null : error.code(),
                 error == null ? null : error.status(),
                 millisOf(effect),
-                effect instanceof FaultEffect.Cut cut ? cut.attachment() : null);
+                effect instanceof FaultEffect.Cut cut ? cut.attachment() : null,
+                fault.resource());
     }
 
     private static @Nullable Long millisOf(FaultEffect effect) {
@@ -67,6 +69,9 @@ record FaultJson(
             case FaultEffect.Late late -> late.delay().toMillis();
             case FaultEffect.Doubled doubled -> doubled.delay().toMillis();
             case FaultEffect.SlowRoutes slow -> slow.delay().toMillis();
+            case FaultEffect.Stale stale -> stale.lag().toMillis();
+            case FaultEffect.SlowLists slow -> slow.perObject().toMillis();
+            case FaultEffect.ShortPages pages -> null;
             case FaultEffect.ErrorAnswer error -> null;
             case FaultEffect.LostReply lost -> null;
             case FaultEffect.Refused refused -> null;
@@ -78,7 +83,7 @@ record FaultJson(
 
     private Fault toFault() {
         Scope scope = new Scope(or(region, Fault.ANY), or(action, Fault.ANY), or(caller, Fault.ANY));
-        Fault fault = withEffect(scope).withProbability(or(probability, 1.0));
+        Fault fault = withEffect(scope).withProbability(or(probability, 1.0)).about(or(resource, Fault.ANY));
         return times == null ? fault : fault.times(times);
     }
 
@@ -89,6 +94,9 @@ record FaultJson(
             case "error" -> scope.error(or(code, "InternalError"), or(status, 500));
             case "error-afterwards" -> scope.errorAfterwards(or(code, "InternalError"), or(status, 500));
             case "latency" -> scope.latency(Duration.ofMillis(or(millis, 1000L)));
+            case "stale" -> scope.stale(Duration.ofMillis(or(millis, 1000L)));
+            case "short-pages" -> scope.shortPages();
+            case "slow-lists" -> scope.slowLists(Duration.ofMillis(or(millis, 3L)));
             case "lost-reply" -> scope.lostReply();
             case "late" -> scope.late(Duration.ofMillis(or(millis, 1000L)));
             case "doubled" -> scope.doubled(Duration.ofMillis(or(millis, 1000L)));
@@ -100,9 +108,9 @@ record FaultJson(
                         .orElseThrow(() -> new IllegalArgumentException("the effect cut needs an attachment")));
             case "slow-routes" -> scope.slowRoutes(Duration.ofMillis(or(millis, 1000L)));
             default ->
-                throw new IllegalArgumentException(
-                        "effect '" + effect + "' is unknown; use throttle, denied, error,"
-                                + " error-afterwards, latency, lost-reply, late, doubled, refused, hang, isolated, cut or slow-routes");
+                throw new IllegalArgumentException("effect '" + effect + "' is unknown; use throttle, denied, error,"
+                        + " error-afterwards, latency, stale, short-pages, slow-lists,"
+                        + " lost-reply, late, doubled, refused, hang, isolated, cut or slow-routes");
         };
     }
 
@@ -110,6 +118,9 @@ record FaultJson(
         return switch (effect) {
             case FaultEffect.ErrorAnswer error -> error.when() == When.AFTER ? "error-afterwards" : "error";
             case FaultEffect.Latency latency -> "latency";
+            case FaultEffect.Stale stale -> "stale";
+            case FaultEffect.ShortPages pages -> "short-pages";
+            case FaultEffect.SlowLists slow -> "slow-lists";
             case FaultEffect.LostReply lost -> "lost-reply";
             case FaultEffect.Late late -> "late";
             case FaultEffect.Doubled doubled -> "doubled";

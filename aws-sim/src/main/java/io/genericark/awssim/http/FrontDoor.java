@@ -73,7 +73,7 @@ public final class FrontDoor implements HttpHandler {
                 QueryParameters.parse(form(exchange, content) + "&" + (query == null ? "" : query)),
                 headers(exchange),
                 content);
-        return new ApiCall(scope, service(scope).actionOf(request), request, requestId);
+        return new ApiCall(scope, service(scope).actionOf(request), request, requestId, new ReadFaults());
     }
 
     /** The body if it is a form: only POST sends one, and XML and JSON are none. */
@@ -104,10 +104,16 @@ public final class FrontDoor implements HttpHandler {
         SigV4Scope scope = call.scope();
         AwsService service = service(scope);
         CallNumber number = received(call);
-        Verdict verdict = faults.take(scope.service(), new Scope(scope.region(), call.action(), scope.accessKeyId()));
+        Verdict verdict = faults.take(
+                scope.service(),
+                new Scope(scope.region(), call.action(), scope.accessKeyId()),
+                call.parameters().values().values());
+        verdict.onRead().forEach(call.readFaults()::add);
         Waiting.until(verdict.cleared(), verdict.delay());
         if (verdict.effect().isEmpty()) {
-            return Optional.of(perform(service, call, number, Outcome.ANSWERED));
+            Answer answer = perform(service, call, number, Outcome.ANSWERED);
+            Waiting.until(verdict.cleared(), call.readFaults().delay());
+            return Optional.of(answer);
         }
         return switch (verdict.effect().get()) {
             case FaultEffect.ErrorAnswer error -> Optional.of(fail(service, call, number, error));
@@ -130,7 +136,9 @@ public final class FrontDoor implements HttpHandler {
                 Waiting.until(verdict.cleared());
                 yield decided(number, Outcome.HUNG);
             }
-            case FaultEffect.Latency latency -> throw new IllegalStateException("a delay is not a final effect");
+            case FaultEffect.Latency _, FaultEffect.OnRead _ ->
+                throw new IllegalStateException(
+                        "not a final effect: " + verdict.effect().get());
             case FaultEffect.OnTraffic traffic -> throw new IllegalStateException("packet faults do not affect calls");
         };
     }

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The instance metadata service (version 2 only) of one instance, on its own port. Silent, with its connections
@@ -17,11 +18,12 @@ public final class Imds implements AutoCloseable {
     private final SimInstance instance;
     private final HttpServer server;
     private final Notices notices = new Notices();
+    private final AtomicInteger throttled = new AtomicInteger();
 
     private Imds(SimInstance instance, InetAddress address, Executor executor) throws IOException {
         this.instance = instance;
         this.server = HttpServer.create(new InetSocketAddress(address, 0), 0);
-        server.createContext("/", new ImdsHandler(instance, notices));
+        server.createContext("/", new ImdsHandler(instance, notices, throttled));
         server.setExecutor(executor);
         server.start();
     }
@@ -41,6 +43,11 @@ public final class Imds implements AutoCloseable {
     /** What EC2 announces to this instance. */
     public Notices notices() {
         return notices;
+    }
+
+    /** Answers this many requests with 429. */
+    public void throttle(int requests) {
+        throttled.set(requests);
     }
 
     public URI endpoint() {

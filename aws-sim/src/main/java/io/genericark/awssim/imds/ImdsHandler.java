@@ -6,6 +6,7 @@ import io.genericark.awssim.http.Answer;
 import io.genericark.awssim.world.SimInstance;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Answers one instance's metadata requests: tokens by PUT, values and listings by GET with a token. */
 final class ImdsHandler implements HttpHandler {
@@ -15,8 +16,10 @@ final class ImdsHandler implements HttpHandler {
     private final SimInstance instance;
     private final ImdsTokens tokens;
     private final Notices notices;
+    private final AtomicInteger throttled;
 
-    ImdsHandler(SimInstance instance, Notices notices) {
+    ImdsHandler(SimInstance instance, Notices notices, AtomicInteger throttled) {
+        this.throttled = throttled;
         this.notices = notices;
         this.instance = instance;
         this.tokens = new ImdsTokens(instance.region().world().clock());
@@ -34,6 +37,9 @@ final class ImdsHandler implements HttpHandler {
     }
 
     private Answer answer(HttpExchange exchange) {
+        if (throttled.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            return Answer.text(429, "");
+        }
         String path = String.valueOf(exchange.getRequestURI().getPath());
         return switch (exchange.getRequestMethod()) {
             case "PUT" -> path.equals(TOKEN_PATH) ? token(exchange) : Answer.text(404, "");

@@ -9,7 +9,7 @@ import java.time.Instant;
  * An EC2 instance. There is no pending; {@code stopping} lasts as long as {@code AwsWorld.stopDelay} says.
  *
  * @param reservation the id that all instances of one launch have in common
- * @param stopped when a stopping instance is stopped
+ * @param stopped when a stopping instance is stopped, or when it was terminated
  */
 public record Instance(
         InstanceId id,
@@ -63,6 +63,10 @@ public record Instance(
 
     public Instance withState(State changed) {
         return with(changed, stopped, protection, tags);
+    }
+
+    public Instance terminatedAt(Instant now) {
+        return state == State.TERMINATED ? this : with(State.TERMINATED, now, protection, tags);
     }
 
     /** Stopping until then. */

@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +151,14 @@ public final class AwsWorld {
         }
     }
 
+    /** The same on the state of this long ago, as far as {@link Outages#readLag} has kept it. */
+    public <T> T readPast(String region, Duration ago, Function<Region, T> query) {
+        return read(
+                region,
+                now -> query.apply(past.getOrDefault(region, new RegionHistory())
+                        .at(clock.instant().minus(ago), now)));
+    }
+
     /** Runs {@code operation} alone on a copy of the hosted zones and keeps the copy, unless the operation throws. */
     public <T> T changeDns(Function<Dns, T> operation) {
         lock.lock();
@@ -224,9 +233,9 @@ public final class AwsWorld {
         return Optional.ofNullable(regions.get(region)).map(it -> it.copy(backbone.copy(), this::lookUp));
     }
 
-    /** Keeps the previous state that the region's routers may still use for a while. */
+    /** Keeps the previous state that the region's routers and readers may still use for a while. */
     private void remember(String region) {
-        Duration lag = outages.convergence(region);
+        Duration lag = Collections.max(List.of(outages.convergence(region), outages.readLag(region)));
         if (lag.isZero()) {
             past.remove(region);
             return;

@@ -3,7 +3,7 @@ package io.genericark.awssim.world;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
 import java.time.Duration;
 
-/** The faults of packet paths, as opposed to those of the API. Thread-safe. */
+/** The faults that the world itself must know of. Thread-safe. */
 public interface Outages {
     Outages NONE = new Outages() {
         @Override
@@ -30,4 +30,9 @@ public interface Outages {
 
     /** How long packets of the region still follow the tables from before a change. */
     Duration convergence(String region);
+
+    /** How far back reads of the region may go. */
+    default Duration readLag(String region) {
+        return Duration.ZERO;
+    }
 }

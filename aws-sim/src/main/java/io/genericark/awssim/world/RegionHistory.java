@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Earlier states of a region, as far back as its routers may still use them. Guarded by the world's lock. */
+/** Earlier states of a region, as far back as its routers and readers may still use them. Guarded by the world's lock. */
 final class RegionHistory {
 
     /** A region as it was until then. */

@@ -177,7 +177,7 @@ public final class Transit {
     private Stream<TransitRoute> entries(TransitReference reference) {
         return region.prefixLists().get(reference.list()).entries().stream()
                 .map(entry -> new TransitRoute(
-                        entry.cidr(), reference.attachment(), TransitRoute.Type.STATIC, reference.list()));
+                        entry.cidr(), reference.attachment(), TransitRoute.Type.PROPAGATED, reference.list()));
     }
 
     private List<TransitRoute> propagated(TransitAttachmentId id) {

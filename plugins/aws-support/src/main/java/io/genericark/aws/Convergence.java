@@ -8,6 +8,7 @@ import io.genericark.aws.Change.Necessity;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * One restore, recover or converging remove: reads the state, writes what differs, and reads again until nothing differs. If
  * everything was written, it reads only what the writes may have changed. Used once, by one thread.
  *
- * <p>A target is written again only after an attempt that may have had no effect (TRANSIENT, INDETERMINATE). If a write
- * succeeded but does not show, the target is read a few more times, because EC2's reads lag behind its writes. It is not written
- * again: then another writer is changing it, too. A refused change is skipped, and the rest continues.
+ * <p>A target is written again only after an attempt that may have had no effect (TRANSIENT, INDETERMINATE). An acknowledged
+ * write is done. EC2's reads lag behind its writes, so one that does not show causes only a warning, unless a {@link Wait} depends on it.
+ * A refused change is skipped, and the rest continues.
  *
  * <p>A pending change never fails or delays the action: a DEFERRABLE one, and every change while the resource is in service already. It is
  * retried only when nothing else is missing: for as long as it is only throttled, otherwise for the time of one longest call. What is
@@ -37,7 +38,11 @@ final class Convergence<S, T extends Change> {
     /** The reason if a kit names none. */
     static final String NOTHING_LEFT = "it is not in service, although nothing is left to change";
 
-    private static final int CHECKS_AFTER_WRITING = 6;
+    private static final int CHECKS_AFTER_WRITING = 2;
+    /** About a minute, for a write that must show before the action can go on. */
+    private static final int CHECKS_BEFORE_GOING_ON = 32;
+
+    private static final Duration VERIFICATION = Duration.ofSeconds(5);
     private static final Duration WAIT_INTERVAL = Duration.ofMillis(500);
 
     private final ReconcilingKit<S, T> kit;
@@ -51,6 +56,8 @@ final class Convergence<S, T extends Change> {
     private Duration nextPause;
     private int checksAfterWriting;
     private boolean allWritten;
+    private boolean waitFollows;
+    private boolean takesOver;
     private @Nullable Duration leftWhenOnlyPending;
     private volatile @Nullable KitException gateClosed;
 
@@ -74,6 +81,12 @@ final class Convergence<S, T extends Change> {
         run(plan);
     }
 
+    /** Runs, and also makes the kit's {@linkplain ReconcilingKit#rewrites rewrites}. */
+    void takeOver() throws KitException {
+        takesOver = true;
+        run();
+    }
+
     void run() throws KitException {
         run(observeAndPlan());
     }
@@ -94,7 +107,7 @@ final class Convergence<S, T extends Change> {
     /** Reads the state again; empty if that fails while only pending changes are left: the resource is in service already. */
     private Optional<Reconciliation<T>> observeAfter(Reconciliation<T> plan) throws KitException {
         try {
-            return Optional.of(observeAndPlan());
+            return Optional.of(isWritten(plan) && !waitFollows ? readOnce(verificationTime()) : observeAndPlan());
         } catch (KitException e) {
             if (!isOnlyPending(plan) || Thread.currentThread().isInterrupted()) {
                 throw e;
@@ -104,9 +117,17 @@ final class Convergence<S, T extends Change> {
         }
     }
 
+    private boolean isWritten(Reconciliation<T> plan) {
+        return plan.changes().stream().allMatch(change -> attempts.isWritten(targetOf(change)));
+    }
+
+    private Duration verificationTime() {
+        return Collections.min(List.of(ctx.timeLeft().dividedBy(2), VERIFICATION.plus(ctx.longestCall())));
+    }
+
     private Reconciliation<T> withoutWritten(Reconciliation<T> plan) {
         return new Reconciliation<>(
-                plan.service(),
+                plan.obstacles().isEmpty() ? ServiceState.IN_SERVICE : plan.service(),
                 plan.changes().stream()
                         .filter(change -> !attempts.isWritten(targetOf(change)))
                         .toList(),
@@ -118,9 +139,7 @@ final class Convergence<S, T extends Change> {
         for (String remark : plan.remarks()) {
             ctx.warn(remark);
         }
-        if (!plan.changes().isEmpty()) {
-            ctx.warn(attempts.pending(plan.changes()));
-        }
+        attempts.warnings(plan.changes()).forEach(ctx::warn);
         if (plan.service() == ServiceState.IN_SERVICE) {
             plan.obstacles().forEach(obstacle -> ctx.warn(String.valueOf(obstacle.getMessage())));
         } else if (!plan.obstacles().isEmpty()) {
@@ -170,17 +189,12 @@ final class Convergence<S, T extends Change> {
     private Reconciliation<T> observeAndPlan() throws KitException {
         @Nullable KitException before = null;
         while (true) {
-            boolean written = allWritten;
-            allWritten = false;
             try {
-                Reconciliation<T> plan = kit.observeAndPlan(ctx, planner, written ? kit::observeWritten : kit::observe)
-                        .due();
-                attempts.want(plan.changes().stream()
-                        .filter(change -> !(change instanceof Wait))
-                        .toList());
-                return plan;
+                return readOnce(ctx.timeLeft());
             } catch (KitException e) {
-                if (e.kind() != Kind.TRANSIENT || !hasTimeFor(nextPause)) {
+                if (e.kind() != Kind.TRANSIENT
+                        || Thread.currentThread().isInterrupted()
+                        || !hasTimeFor(nextPause.multipliedBy(2))) {
                     throw unseen(before != null && Parallel.isCutOff(e) ? before : e);
                 }
                 before = e;
@@ -188,6 +202,23 @@ final class Convergence<S, T extends Change> {
                 rest();
             }
         }
+    }
+
+    private Reconciliation<T> readOnce(Duration limit) throws KitException {
+        boolean written = allWritten;
+        allWritten = false;
+        S seen = ReconcilingKit.read(ctx, limit, written ? kit::observeWritten : kit::observe);
+        Reconciliation<T> plan = planner.plan(ctx.parameters(), seen);
+        if (takesOver && !written && plan.obstacles().isEmpty()) {
+            plan = plan.after(kit.rewrites(ctx.parameters(), seen).stream()
+                    .filter(change -> !attempts.isWritten(targetOf(change)))
+                    .toList());
+        }
+        waitFollows = plan.changes().stream().anyMatch(Wait.class::isInstance);
+        attempts.want(plan.due().changes().stream()
+                .filter(change -> !(change instanceof Wait))
+                .toList());
+        return plan.due();
     }
 
     /** The failure of the last read. Once something was sent, its outcome is unknown. */
@@ -224,7 +255,7 @@ final class Convergence<S, T extends Change> {
                 && plan.changes().stream()
                         .filter(change -> !isPending(change))
                         .allMatch(change -> attempts.isLeft(targetOf(change)));
-        if (left || ++checksAfterWriting > CHECKS_AFTER_WRITING) {
+        if (left || ++checksAfterWriting > CHECKS_BEFORE_GOING_ON) {
             throw attempts.missing(plan.changes());
         }
         return restOrGiveUp(plan);
@@ -255,7 +286,7 @@ final class Convergence<S, T extends Change> {
             throw closed;
         }
         outcomes.forEach(attempts::record);
-        allWritten = plan.changes().stream().allMatch(change -> attempts.isWritten(targetOf(change)));
+        allWritten = isWritten(plan);
         List<KitException> failures =
                 outcomes.values().stream().flatMap(Optional::stream).toList();
         Reasons.told(failures).forEach(failure -> ctx.log().warn("{}", failure.getMessage()));
@@ -300,7 +331,7 @@ final class Convergence<S, T extends Change> {
                     Kind.INDETERMINATE,
                     "it is unknown whether " + targetOf(change) + " was written",
                     "the call exceeded its limit (" + ctx.longestCall().toMillis() + " ms)",
-                    "");
+                    "if AWS is often this slow, raise ark.timing.longest-call (see `ark config show --timing`)");
         }
         if (end.state() == Future.State.FAILED) {
             throw Parallel.failure(end, targetOf(change));
@@ -346,7 +377,9 @@ final class Convergence<S, T extends Change> {
 
     private boolean isOnlyPending(Reconciliation<T> plan) {
         return plan.service() == ServiceState.IN_SERVICE
-                || plan.changes().stream().allMatch(Convergence::isPending);
+                || plan.changes().stream()
+                        .allMatch(
+                                change -> isPending(change) || (!waitFollows && attempts.isWritten(targetOf(change))));
     }
 
     private static boolean isPending(Change change) {

@@ -33,6 +33,12 @@ public record Reconciliation<T extends Change>(
                 Stream.concat(remarks.stream(), further.stream()).toList());
     }
 
+    /** The same, with these changes before its own. */
+    Reconciliation<T> after(List<T> first) {
+        return new Reconciliation<>(
+                service, Stream.concat(first.stream(), changes.stream()).toList(), obstacles, remarks);
+    }
+
     /** The same with only what can be done now: the changes before the first {@link Wait}, or else that wait. */
     Reconciliation<T> due() {
         List<T> writes = changes.stream().takeWhile(it -> !(it instanceof Wait)).toList();

@@ -16,6 +16,7 @@ import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.PreflightFindings;
 import io.genericark.aws.calls.WarmUpClients;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,12 +34,13 @@ import java.util.stream.Stream;
  *       only causes a warning; otherwise the exception lists it. {@code recover} first logs what it found.
  *   <li>{@code quickCheck}: glance and plan. FAILED only if the kit says that the resource is {@linkplain ServiceState out of
  *       service}. In service, a missing change means DRIFTED, and an obstacle is a warning. A failed read is UNKNOWN.
+ *       Until a check has confirmed a restore, one that contradicts it is DRIFTED; see {@link UnconfirmedRestores}.
  *   <li>dry run: observe and plan.
  *   <li>warm-up: {@code warmUp}.
  * </ul>
  *
  * <p>{@code observe} and {@code apply} run on virtual threads, so that a cancelled action does not wait for a blocked
- * call. Keeps no state; safe for any number of resources at the same time.
+ * call. Safe for any number of resources at the same time.
  *
  * @param <S> the observed state
  * @param <T> the changes
@@ -46,6 +48,7 @@ import java.util.stream.Stream;
 public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit, Plannable, Warmable {
 
     private final Pause pause;
+    private final UnconfirmedRestores unconfirmed = new UnconfirmedRestores(System::nanoTime);
 
     /** A kit that sleeps between attempts. */
     protected ReconcilingKit() {
@@ -71,6 +74,19 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     /** Reads what a {@code quickCheck} needs, if that is less than everything. */
     protected S glance(KitContext ctx) throws KitException {
         return observe(ctx);
+    }
+
+    /** Reads everything while no client waits for it: for a dry run or a preflight. */
+    protected S survey(KitContext ctx) throws KitException {
+        return observe(ctx);
+    }
+
+    /**
+     * The writes that the plan leaves out because they seem to be in place, although an earlier owner may have changed their targets. The read may
+     * be older than that change, so a takeover makes them, too. Pure.
+     */
+    protected List<T> rewrites(Parameters wanted, S seen) throws KitException {
+        return List.of();
     }
 
     /** Plans the changes from the observed to the desired state. Pure: the same arguments give the same plan. */
@@ -115,16 +131,24 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public final void restore(KitContext ctx) throws KitException {
-        new Convergence<>(this, this::plan, ctx, pause).run();
+        var convergence = new Convergence<>(this, this::plan, ctx, pause);
+        if (ctx.ownership().lastOwner().isPresent()) {
+            convergence.takeOver();
+        } else {
+            convergence.run();
+        }
+        unconfirmed.add(ctx);
     }
 
     @Override
     public final void recover(KitContext ctx) throws KitException {
         new Convergence<>(this, this::plan, ctx, pause).runAndShow();
+        unconfirmed.add(ctx);
     }
 
     /** Makes the changes of a {@code remove} until none is left; fails if one cannot be made. */
     protected final void release(KitContext ctx, Release<S, T> release) throws KitException {
+        unconfirmed.remove(ctx);
         new Convergence<>(this, (wanted, seen) -> Reconciliation.ofRemove(release.changes(wanted, seen)), ctx, pause)
                 .run();
     }
@@ -146,7 +170,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
             throws KitException {
         S seen;
         try {
-            seen = read(ctx, this::observe);
+            seen = read(ctx, ctx.timeLeft(), this::survey);
         } catch (KitException e) {
             List<Finding> unseen = new ArrayList<>(List.of(PreflightFindings.unseen(e)));
             unseen.addAll(surroundings());
@@ -191,17 +215,23 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     @Override
     public final Health quickCheck(KitContext ctx) {
         try {
-            return health(observeAndPlan(ctx, this::plan, this::glance).due());
+            return health(ctx, observeAndPlan(ctx, this::glance).due());
         } catch (KitException e) {
             return Health.unknown(String.valueOf(e.getMessage()));
         }
     }
 
     /** The health of a resource in this state. */
-    protected static Health health(Reconciliation<? extends Change> plan) {
+    protected final Health health(KitContext ctx, Reconciliation<? extends Change> plan) {
+        if (plan.service() == ServiceState.IN_SERVICE) {
+            unconfirmed.remove(ctx);
+        }
         return switch (plan.service()) {
             case IN_SERVICE -> inService(plan);
-            case OUT_OF_SERVICE -> Health.failed(whyNot(plan));
+            case OUT_OF_SERVICE ->
+                plan.obstacles().isEmpty() && unconfirmed.mayLag(ctx)
+                        ? Health.drifted("AWS does not show the restore yet: " + whyNot(plan))
+                        : Health.failed(whyNot(plan));
             case UNKNOWN ->
                 Health.unknown(
                         plan.obstacles().isEmpty()
@@ -238,7 +268,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public final Plan plan(KitContext ctx) throws KitException {
-        Reconciliation<T> plan = observeAndPlan(ctx, this::plan, this::observe);
+        Reconciliation<T> plan = observeAndPlan(ctx, this::survey);
         List<Step> steps = plan.changes().stream().map(Change::step).toList();
         return new Plan(
                 steps,
@@ -255,13 +285,11 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         S at(KitContext ctx) throws KitException;
     }
 
-    /** Reads the state and plans. */
-    final Reconciliation<T> observeAndPlan(KitContext ctx, Planner<S, T> planner, Observer<S> observer)
-            throws KitException {
-        return planner.plan(ctx.parameters(), read(ctx, observer));
+    private Reconciliation<T> observeAndPlan(KitContext ctx, Observer<S> observer) throws KitException {
+        return plan(ctx.parameters(), read(ctx, ctx.timeLeft(), observer));
     }
 
-    private S read(KitContext ctx, Observer<S> observer) throws KitException {
-        return Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observer.at(ctx));
+    static <S> S read(KitContext ctx, Duration limit, Observer<S> observer) throws KitException {
+        return Parallel.call(limit, "reading from AWS", () -> observer.at(ctx));
     }
 }

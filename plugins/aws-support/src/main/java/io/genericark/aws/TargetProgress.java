@@ -119,8 +119,27 @@ final class TargetProgress {
                 worst);
     }
 
-    /** The warning about changes that are still pending although the resource is in service. */
-    String pending(List<? extends Change> open) {
+    /** The warnings about the changes that a plan still has when its action succeeds. */
+    List<String> warnings(List<? extends Change> open) {
+        List<String> warnings = new ArrayList<>();
+        var unwritten = open.stream()
+                .filter(change -> !isWritten(change.step().target()))
+                .toList();
+        if (!unwritten.isEmpty()) {
+            warnings.add(pending(unwritten));
+        }
+        if (unwritten.size() < open.size()) {
+            warnings.add("AWS has accepted the change of "
+                    + open.stream()
+                            .map(change -> change.step().target())
+                            .filter(this::isWritten)
+                            .collect(Collectors.joining(", "))
+                    + ", but does not show it yet. Next: nothing; if this stays, find out what else writes it");
+        }
+        return warnings;
+    }
+
+    private String pending(List<? extends Change> open) {
         List<KitException> reasons = reasons(open, change -> true);
         String next = reasons.stream()
                 .filter(reason -> reason.kind() == Kind.DENIED || reason.kind() == Kind.BROKEN)

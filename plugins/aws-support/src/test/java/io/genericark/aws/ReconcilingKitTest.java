@@ -11,17 +11,20 @@ import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.api.Ownership;
 import io.genericark.api.Plannable.Plan;
 import io.genericark.api.Plannable.Step;
 import io.genericark.api.Preflight;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -168,15 +171,15 @@ class ReconcilingKitTest {
     }
 
     @Test
-    @DisplayName("a write that cannot be verified is INDETERMINATE")
-    void writtenUnseen() {
+    @DisplayName("an acknowledged write that cannot be verified is done, with a warning")
+    void writtenUnseen() throws KitException {
         kit.where("a", "theirs").incident("a", (k, change) -> {
             k.world.put("a", "mine");
             k.failingChecks.add(new KitException(DENIED, "no look", "denied", "allow it"));
         });
-        KitException failure = failureOfRestore();
-        assertThat(failure.kind()).isEqualTo(INDETERMINATE);
-        assertThat(failure).hasMessage("written but not verified: a: no look: denied. Next: allow it");
+        kit.restore(ctx);
+        assertThat(ctx.warnings())
+                .containsExactly("the last write could not be verified: no look: denied. Next: allow it");
     }
 
     @Test
@@ -227,12 +230,10 @@ class ReconcilingKitTest {
     }
 
     @Test
-    @DisplayName("a change that another writer reverts is not repeated")
-    void overwritten() {
-        kit.where("a", "theirs").incident("a", (k, change) -> {});
-        KitException failure = failureOfRestore();
-        assertThat(failure.kind()).isEqualTo(BROKEN);
-        assertThat(failure.next()).contains("what else writes");
+    @DisplayName("an acknowledged write that does not show is done, with a warning, and is not repeated")
+    void overwritten() throws KitException {
+        kit.where("a", "theirs").incident("a", (k, change) -> {}).restore(ctx);
+        assertThat(ctx.warnings()).singleElement().asString().contains("does not show it yet", "what else writes");
         assertThat(kit.writes).containsExactly("a");
     }
 
@@ -404,5 +405,31 @@ class ReconcilingKitTest {
                 .extracting(Preflight.Finding::what)
                 .containsExactly("it was not read");
         assertThat(kit.writes).isEmpty();
+    }
+
+    @Test
+    void aCheckThatContradictsARestoreFailsOnlyOnceAnotherHasConfirmedIt() throws KitException {
+        ownedHere();
+        kit.where("a", "theirs").restore(ctx);
+        assertThat(kit.where("a", "theirs").quickCheck(ctx)).isInstanceOf(Health.Drifted.class);
+        assertThat(kit.where("a", "mine").quickCheck(ctx)).isEqualTo(Health.healthy());
+        assertThat(kit.where("a", "theirs").quickCheck(ctx)).isInstanceOf(Health.Failed.class);
+    }
+
+    @Test
+    void repairsDoNotExtendTheTimeForWhichReadsMayLag() {
+        ownedHere();
+        var nanos = new AtomicLong();
+        var restores = new UnconfirmedRestores(nanos::get);
+        restores.add(ctx);
+        nanos.set(Duration.ofMinutes(4).toNanos());
+        restores.add(ctx);
+        assertThat(restores.mayLag(ctx)).isTrue();
+        nanos.set(Duration.ofMinutes(6).toNanos());
+        assertThat(restores.mayLag(ctx)).isFalse();
+    }
+
+    private void ownedHere() {
+        ctx.owned(new Ownership(Optional.of(ctx.node()), Optional.empty(), Optional.empty(), Ownership.Cause.START));
     }
 }

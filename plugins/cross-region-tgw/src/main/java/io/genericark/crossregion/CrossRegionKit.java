@@ -28,6 +28,7 @@ import io.genericark.aws.network.KnownRoutes;
 import io.genericark.aws.vip.observe.AccessObserver;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.observe.ObservationRequest;
+import io.genericark.aws.vip.observe.Purpose;
 import io.genericark.aws.vip.observe.RegionAccess;
 import io.genericark.aws.vip.observe.TopologyObserver;
 import io.genericark.aws.vip.plan.AppliedPlan;
@@ -110,14 +111,14 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
 
     @Override
     public List<Trace> trace(KitContext ctx) throws KitException {
-        Observation seen = Parallel.call(ctx.timeLeft(), "the trace", () -> observe(ctx));
+        Observation seen = Parallel.call(ctx.timeLeft(), "the trace", () -> read(ctx, Purpose.SNAPSHOT));
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         return walks(ctx, settings, seen, seen.topology()).traces();
     }
 
     @Override
     public String snapshot(KitContext ctx) throws KitException {
-        Observation seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
+        Observation seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> read(ctx, Purpose.SNAPSHOT));
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         AccessRules access = access(ctx, settings, seen, EnumSet.allOf(AccessRules.Kind.class));
         Scope scope = settings.scope().without(seen.unwritable());
@@ -129,18 +130,20 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     public Health deepCheck(KitContext ctx) throws KitException {
         Observation seen;
         try {
-            seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> observe(ctx));
+            seen = Parallel.call(ctx.timeLeft(), "reading from AWS", () -> survey(ctx));
         } catch (KitException e) {
             return Health.unknown(String.valueOf(e.getMessage()));
         }
         CrossRegionSettings settings = CrossRegionSettings.of(ctx.parameters());
         Reconciliation<VipChange> plan = Decision.reconcile(settings, seen);
         if (plan.service() != ServiceState.IN_SERVICE && !plan.obstacles().isEmpty()) {
-            return health(plan);
+            return health(ctx, plan);
         }
-        return health(plan.with(faults(ctx, settings, seen, plan).stream()
-                .map(fault -> fault.what() + ": " + fault.why() + ". Next: " + fault.next())
-                .toList()));
+        return health(
+                ctx,
+                plan.with(faults(ctx, settings, seen, plan).stream()
+                        .map(fault -> fault.what() + ": " + fault.why() + ". Next: " + fault.next())
+                        .toList()));
     }
 
     /** What would keep clients from this node after all changes that the kit can make. */
@@ -228,7 +231,16 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
 
     @Override
     protected Observation observe(KitContext ctx) throws KitException {
-        return checked(ctx, observer.everything(ctx.tag(), ctx, request(ctx), calls(ctx), ctx.timeLeft()));
+        return read(ctx, Purpose.TAKEOVER);
+    }
+
+    @Override
+    protected Observation survey(KitContext ctx) throws KitException {
+        return read(ctx, Purpose.CHECK);
+    }
+
+    private Observation read(KitContext ctx, Purpose purpose) throws KitException {
+        return checked(ctx, observer.everything(ctx.tag(), ctx, purpose, request(ctx), calls(ctx), ctx.timeLeft()));
     }
 
     @Override
@@ -244,6 +256,12 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
     @Override
     protected Reconciliation<VipChange> plan(Parameters wanted, Observation seen) throws KitException {
         return Decision.reconcile(CrossRegionSettings.of(wanted), seen);
+    }
+
+    @Override
+    protected List<VipChange> rewrites(Parameters wanted, Observation seen) throws KitException {
+        CrossRegionSettings settings = CrossRegionSettings.of(wanted);
+        return Decision.of(settings, seen, own(seen)).rewrites();
     }
 
     @Override

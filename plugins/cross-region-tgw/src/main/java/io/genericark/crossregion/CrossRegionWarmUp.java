@@ -7,6 +7,7 @@ import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.ObservationRequest;
 import io.genericark.aws.vip.observe.ObservationRequest.NodeNames;
+import io.genericark.aws.vip.observe.Purpose;
 import io.genericark.aws.vip.observe.TopologyObserver;
 import io.genericark.aws.vip.plan.Plan;
 import io.genericark.aws.vip.plan.PlanRequest;
@@ -90,8 +91,8 @@ final class CrossRegionWarmUp {
         Ec2Calls ec2 = aws.ec2(REGION);
         TopologyObserver observer = new TopologyObserver();
         return aws.answered(EVERYTHING, () -> {
-            observer.everything("vip", "warm-up", request, where -> ec2, AMPLE);
-            observer.everything("vip", "warm-up", request, where -> ec2, AMPLE);
+            observer.everything("vip", "warm-up", Purpose.TAKEOVER, request, where -> ec2, AMPLE);
+            observer.everything("vip", "warm-up", Purpose.TAKEOVER, request, where -> ec2, AMPLE);
             return observer.routes("vip", request, where -> ec2, AMPLE).topology();
         });
     }

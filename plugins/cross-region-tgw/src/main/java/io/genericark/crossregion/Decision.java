@@ -23,6 +23,7 @@ import io.genericark.aws.vip.topology.Topology;
 import io.genericark.aws.vip.topology.TopologyIndex;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -33,10 +34,11 @@ import java.util.stream.Stream;
  *
  * <p>Tables of an account without a configured role are not changed, but are reported if they should be.
  *
- * @param plan the plan without those tables
+ * @param request what is wanted, without those tables
+ * @param plan the plan for that
  * @param withheld the changes that those tables need
  */
-record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
+record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topology topology) {
 
     /** The decision for an existing interface. */
     static Decision of(CrossRegionSettings wanted, Observation seen, Eni own) {
@@ -45,19 +47,27 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
 
     /** The same, with a different topology of the same places. */
     static Decision of(CrossRegionSettings wanted, Observation seen, Eni own, Topology topology) {
-        Plan everywhere = Plan.of(new PlanRequest(wanted.vips(), own.id(), wanted.scope()), topology);
+        PlanRequest all = new PlanRequest(wanted.vips(), own.id(), wanted.scope());
+        Plan everywhere = Plan.of(all, topology);
         List<VipChange> withheld = everywhere.changes().stream()
                 .filter(change -> !seen.rights().containsKey(change.place()))
                 .toList();
         if (withheld.isEmpty()) {
-            return new Decision(everywhere, withheld, topology);
+            return new Decision(all, everywhere, withheld, topology);
         }
         Scope narrower = wanted.scope()
                 .without(withheld.stream()
                         .flatMap(change ->
                                 change instanceof RouteChange route ? Stream.of(route.table()) : Stream.empty())
                         .toList());
-        return new Decision(Plan.of(new PlanRequest(wanted.vips(), own.id(), narrower), topology), withheld, topology);
+        PlanRequest writable = new PlanRequest(wanted.vips(), own.id(), narrower);
+        return new Decision(writable, Plan.of(writable, topology), withheld, topology);
+    }
+
+    List<VipChange> rewrites() {
+        return Plan.rewrites(request, topology).stream()
+                .filter(change -> topology.read().contains(change.place()))
+                .toList();
     }
 
     /** The result for the kit. */
@@ -71,6 +81,7 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
             case ATTACHED ->
                 of(wanted, seen, own)
                         .reconciliation(service(wanted, own, seen.topology()))
+                        .with(unread(seen))
                         .with(lost(wanted, seen));
             case DETACHED ->
                 Reconciliation.impossible(
@@ -88,6 +99,20 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
                                 .anyMatch(route -> route.state() == RouteState.ACTIVE
                                         && route.target().equals(here));
         return arrives ? ServiceState.IN_SERVICE : ServiceState.OUT_OF_SERVICE;
+    }
+
+    /** What could not be read, with the advice of the refusal if there was one. */
+    private static List<String> unread(Observation seen) {
+        return seen.topology().unread().stream()
+                .map(place -> Plan.unread(
+                                place,
+                                seen.topology(),
+                                Optional.ofNullable(seen.failures().get(place))
+                                        .filter(why -> why.kind() != Kind.TRANSIENT)
+                                        .map(KitException::next)
+                                        .orElse("nothing; its tables are read again when it responds"))
+                        .toString())
+                .toList();
     }
 
     /** The tables from which somebody else has deleted a route of a VIP. With create-missing they are simply written again. */
@@ -134,7 +159,10 @@ record Decision(Plan plan, List<VipChange> withheld, Topology topology) {
                     }
                 }
                 case DOWN -> obstacles.add(obstacle(Kind.BROKEN, finding.finding()));
-                case FOREIGN, AMBIGUOUS, NO_WAY, DETOUR, EXPOSED, WAITING, UNREAD -> remarks.add(finding.toString());
+                case FOREIGN, AMBIGUOUS, NO_WAY, DETOUR, EXPOSED, WAITING -> remarks.add(finding.toString());
+                case UNREAD -> {
+                    // the observation knows more about the cause
+                }
                 case MISSING, ZONE -> {
                     // intended by the operator; only a preflight reports it
                 }

@@ -76,10 +76,11 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
                 .distinct()
                 .count();
         if (nodes < 2) {
-            all.add(warning(
-                    "the network interfaces of the other nodes",
-                    "none was found, so routes to them would be treated as foreign and not replaced",
-                    "tag them as set in the parameter node-tag, or list them in the parameter nodes"));
+            all.add(
+                    warning(
+                            "the network interfaces of the other nodes",
+                            "none was found. A terminated instance has none; routes to an unmarked one would be treated as foreign",
+                            "if those nodes exist, tag their interfaces as set in the parameter node-tag, or list them in the parameter nodes"));
         }
     }
 

@@ -84,7 +84,8 @@ class DecisionTest {
     private static Reconciliation<VipChange> plan(Topology topology, Eni node) throws KitException {
         Map<Place, RegionAccess> rights = topology.read().stream()
                 .collect(Collectors.toMap(place -> place, place -> new RegionAccess(place.region(), Optional.empty())));
-        Observation seen = new Observation(topology, Optional.of(node), Observation.Link.ATTACHED, rights, Set.of());
+        Observation seen =
+                new Observation(topology, Optional.of(node), Observation.Link.ATTACHED, rights, Set.of(), Map.of());
         return Decision.reconcile(
                 CrossRegionSettings.of(Parameters.of(CrossRegionSettings.SPECS, Map.of("vip", "10.99.0.10"))), seen);
     }

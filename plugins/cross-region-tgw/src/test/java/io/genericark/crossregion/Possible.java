@@ -325,6 +325,10 @@ final class Possible {
     private boolean isUsual(@Nullable Attachment attachment) {
         if (attachment instanceof Attachment.ToVpc to) {
             return world.vpcs().stream().noneMatch(v -> v.id().equals(to.vpc()))
+                    || world.routeTables().stream()
+                            .filter(t -> t.vpc().equals(to.vpc()))
+                            .flatMap(t -> t.routes().stream())
+                            .anyMatch(r -> r.target().toString().equals("eni-gone") && isAlone(r.destination()))
                     || world.enis().stream()
                             .anyMatch(e -> e.node().isPresent() && e.vpc().equals(to.vpc()));
         }

@@ -26,6 +26,7 @@ import io.genericark.aws.vip.topology.TgwId;
 import io.genericark.aws.vip.topology.TgwRoute;
 import io.genericark.aws.vip.topology.TgwTable;
 import io.genericark.aws.vip.topology.Topology;
+import io.genericark.aws.vip.topology.TopologyIndex;
 import io.genericark.aws.vip.topology.UnreadPlace;
 import io.genericark.aws.vip.topology.Vpc;
 import io.genericark.aws.vip.topology.VpcId;
@@ -67,6 +68,9 @@ class RandomDesignTest {
         EXPOSED,
         UNREAD_FIREWALL,
         SILENT_REGION,
+        TERMINATED_OWNER,
+        UNREAD_TABLE,
+        PREFIX_LIST,
         ROUTE_CREATED
     }
 
@@ -141,7 +145,15 @@ class RandomDesignTest {
                 move(anyNode(), "");
             }
             Eni last = anyNode();
-            if (!last.place().equals(owner.place())) {
+            int ending = random.nextInt(3);
+            if (ending == 0) {
+                moveWithUnreadTable(last);
+            } else if (ending == 1 && !last.vpc().equals(owner.vpc())) {
+                met.add(Case.TERMINATED_OWNER);
+                PacketOracle before = new PacketOracle(world);
+                terminate();
+                move(last, "", before);
+            } else if (!last.place().equals(owner.place())) {
                 met.add(Case.SILENT_REGION);
                 move(last, owner.place().region());
             }
@@ -150,7 +162,12 @@ class RandomDesignTest {
         /** As an operator would: in the nodes' VPCs, and in each gateway's table that reaches the owner and needs a route for some node. */
         private void routeByHand(Predicate<TableId> isDone) {
             PacketOracle oracle = new PacketOracle(world);
-            Destination destination = new Destination.Block(vip);
+            boolean byList = random.nextInt(4) == 0;
+            if (byList) {
+                met.add(Case.PREFIX_LIST);
+            }
+            Destination destination =
+                    byList ? new Destination.PrefixList("pl-1", List.of(vip)) : new Destination.Block(vip);
             List<RouteTable> ofVpcs = world.routeTables().stream()
                     .map(table -> {
                         Target target = table.vpc().equals(owner.vpc())
@@ -224,8 +241,72 @@ class RandomDesignTest {
             assertThat(plan(world, owner, "", Missing.CREATE)).as("second plan").isEmpty();
         }
 
-        private void move(Eni to, String silent) {
+        /** Deletes the interfaces of the owner's VPC. */
+        private void terminate() {
+            Target gone = new Target.Eni(owner.id());
+            world = world.withEnis(world.enis().stream()
+                            .filter(eni -> !eni.vpc().equals(owner.vpc()))
+                            .toList())
+                    .with(
+                            world.routeTables().stream()
+                                    .map(table -> table.with(table.routes().stream()
+                                            .map(route -> route.target().equals(gone)
+                                                    ? new Route(
+                                                            route.destination(),
+                                                            gone,
+                                                            RouteState.BLACKHOLE,
+                                                            route.origin())
+                                                    : route)
+                                            .toList()))
+                                    .toList(),
+                            world.tgwTables());
+        }
+
+        /** Nobody new is admitted and no firewall is skipped meanwhile, and the move is completed once the table can be read. */
+        private void moveWithUnreadTable(Eni to) {
+            met.add(Case.UNREAD_TABLE);
             PacketOracle before = new PacketOracle(world);
+            Topology all = view(world, withoutRole, "");
+            TgwTable unread = all.tgwTables().get(random.nextInt(all.tgwTables().size()));
+            Place place = new TopologyIndex(all).placeOf(unread.id()).orElseThrow();
+            Topology seen = new Topology(
+                    all.read(),
+                    List.of(new UnreadPlace(place.region(), Optional.of(place.account()), "refused")),
+                    all.vpcs(),
+                    all.routeTables(),
+                    all.enis(),
+                    all.tgws(),
+                    all.attachments(),
+                    all.tgwTables().stream()
+                            .filter(table -> !table.equals(unread))
+                            .toList());
+            write(
+                    Plan.of(new PlanRequest(List.of(vip), to.id(), Scope.all(Missing.LEAVE)), seen)
+                            .changes(),
+                    to);
+            PacketOracle after = new PacketOracle(world);
+            for (SubnetId client : clients) {
+                boolean allowed = after.back(client, address(to), to.vpc()).equals(ARRIVES);
+                Set<Set<VpcId>> designed = after.inspections();
+                if (after.toVip(client, vip, to.id()).equals(ARRIVES)) {
+                    assertThat(allowed || before.toVip(client, vip, owner.id()).equals(ARRIVES))
+                            .as("%s may arrive", client)
+                            .isTrue();
+                    if (allowed && routed.contains(client)) {
+                        assertThat(after.inspections())
+                                .as("firewalls of %s without %s", client, unread.id())
+                                .allMatch(it -> designed.stream().allMatch(it::containsAll));
+                    }
+                }
+            }
+            move(to, "", before);
+        }
+
+        private void move(Eni to, String silent) {
+            move(to, silent, new PacketOracle(world));
+        }
+
+        private void move(Eni to, String silent, PacketOracle before) {
             PacketOracle living = new PacketOracle(view(world, Set.of(), silent));
             write(plan(world, to, silent, Missing.LEAVE), to);
             PacketOracle after = new PacketOracle(world);

@@ -119,7 +119,7 @@ final class RegionFaultsTest extends KitOnSampleNet {
         Health confirmed = run.kit().quickCheck(run.ctx());
 
         assertThat(confirmed).isInstanceOf(Health.Healthy.class);
-        assertThat(aws.sim().log().calls("DescribeVpcs"))
+        assertThat(aws.sim().log().calls("DescribeTransitGateways"))
                 .filteredOn(call -> call.region().equals(silent))
                 .hasSize(1);
         heal();
@@ -414,5 +414,21 @@ final class RegionFaultsTest extends KitOnSampleNet {
             assertThat(numbers.get(net.b.transitTable().id().value()))
                     .isLessThan(numbers.get(corner.transitTable().id().value()));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void aRegionThatIsTooSlowForATakeoverFollowsAfterACheck() throws KitException {
+        aws.sim()
+                .faults()
+                .add(Fault.on(net.c.region().name(), "DescribeTransitGateways").latency(Duration.ofMillis(1500)));
+        Run run = on(net.b, "call-timeout=1s");
+        run.restore();
+        assertWarned(run, net.c.region().name(), "could not be read");
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> run.kit().quickCheck(run.ctx()) instanceof Health.Drifted);
+        run.kit().recover(run.ctx());
+
+        assertThat(net.targets(VIP)).isEqualTo(net.allTo(net.b));
     }
 }

@@ -47,9 +47,10 @@ final class RoundTripsTest extends KitOnSampleNet {
         for (String once : List.of("DescribeVpcs", "DescribeTransitGateways", "DescribeTransitGatewayAttachments")) {
             assertThat(aws.sim().log().calls(once)).as(once).hasSize(3);
         }
-        for (String twice : List.of("DescribeRouteTables", SEARCH)) {
-            assertThat(aws.sim().log().calls(twice)).as(twice).hasSize(6);
-        }
+        assertThat(aws.sim().log().calls(SEARCH)).hasSize(6);
+        assertThat(aws.sim().log().calls("DescribeRouteTables"))
+                .as("by the VIP, by VPC, and again")
+                .hasSize(9);
         assertThat(net.targets(VIP)).isEqualTo(net.allTo(net.b));
     }
 

@@ -17,21 +17,17 @@ import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.PreflightFindings;
 import io.genericark.aws.identity.AwsNode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.pf4j.Extension;
 import software.amazon.awssdk.services.ec2.model.DeviceType;
-import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /**
  * The kit {@code ec2-fencing}: stops the EC2 instance of a lost node, and returns when EC2 says that it is stopped or terminated. It has no
  * resources.
- *
- * <p>EC2 is eventually consistent: an answer may be older than the last start of the instance. Therefore the instance is always asked to stop
- * first, and only two answers in a row count.
  */
 @Extension
 public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
@@ -43,8 +39,7 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
             Ec2FencingSettings.SPECS,
             ActionTimeouts.DEFAULT);
 
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
-    private static final int ANSWERS = 2;
+    private final Set<String> listed = ConcurrentHashMap.newKeySet();
 
     private final AwsNode node;
     private final Pause pause;
@@ -88,13 +83,8 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
                     "it is the instance of " + ctx.node() + ", not of " + ctx.id(),
                     "ark cluster set fencing ec2-fencing " + ctx.id() + "/instance-id=i-...");
         }
-        InstanceStateName state = observed(api, settings).state();
-        if (state != InstanceStateName.TERMINATED && state != InstanceStateName.SHUTTING_DOWN) {
-            ctx.gate().check();
-            ctx.log().info("stopping {}, which is {}", settings.instance(), state);
-            api.stop(settings.shutdown());
-        }
-        if (await(ctx, api, settings) == InstanceStateName.STOPPED && settings.startsAgain()) {
+        boolean canStart = new InstanceStop(ctx, api, settings.shutdown(), pause, listed).run();
+        if (canStart && settings.startsAgain()) {
             start(ctx, api);
         }
     }
@@ -107,52 +97,6 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
             api.start();
         } catch (KitException e) {
             ctx.log().warn("{} stays stopped: {}", api.instance(), e.getMessage());
-        }
-    }
-
-    /** An empty answer shows nothing: the region, the id or the permissions may be wrong. */
-    private static InstanceApi.ObservedInstance observed(InstanceApi api, Ec2FencingSettings settings)
-            throws KitException {
-        return api.find()
-                .orElseThrow(() -> new KitException(
-                        Kind.DENIED,
-                        "it is not known whether " + settings.instance() + " runs",
-                        "EC2 shows no such instance in " + api.ec2().region(),
-                        "correct the parameters instance-id and region: ark cluster set fencing ec2-fencing ..."));
-    }
-
-    /** Returns the state in which the instance is off. */
-    private InstanceStateName await(KitContext ctx, InstanceApi api, Ec2FencingSettings settings) throws KitException {
-        int answers = 0;
-        String last = "unknown";
-        while (ctx.timeLeft().compareTo(BETWEEN_CHECKS) > 0) {
-            try {
-                InstanceStateName state = observed(api, settings).state();
-                last = String.valueOf(state);
-                answers = state == InstanceStateName.STOPPED || state == InstanceStateName.TERMINATED ? answers + 1 : 0;
-                if (answers == ANSWERS) {
-                    return state;
-                }
-            } catch (KitException e) {
-                if (e.kind() == Kind.DENIED || e.kind() == Kind.BROKEN) {
-                    throw e;
-                }
-                answers = 0;
-            }
-
-            sleep(settings);
-        }
-        throw new KitException(
-                Kind.INDETERMINATE, settings.instance() + " is not yet off", "EC2 says that it is " + last, "");
-    }
-
-    private void sleep(Ec2FencingSettings settings) throws KitException {
-        try {
-            pause.sleep(BETWEEN_CHECKS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new KitException(
-                    Kind.INDETERMINATE, settings.instance() + " may not be off", "the action was cancelled", "", e);
         }
     }
 
@@ -180,7 +124,9 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
         }
         InstanceApi api = api(ctx, settings);
         List<Finding> findings = new ArrayList<>();
-        if (observed(api, settings).rootDevice() == DeviceType.INSTANCE_STORE) {
+        InstanceApi.ObservedInstance observed = api.find().orElseThrow(() -> api.unknown(ctx.id()));
+        listed.add(api.key());
+        if (observed.rootDevice() == DeviceType.INSTANCE_STORE) {
             findings.add(new Finding(
                     Severity.ERROR,
                     instance,

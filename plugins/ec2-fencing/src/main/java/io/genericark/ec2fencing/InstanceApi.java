@@ -31,6 +31,21 @@ record InstanceApi(Ec2Calls ec2, String instance) {
                         .map(InstanceApi::observed));
     }
 
+    /** Names the instance together with where it is looked for. */
+    String key() {
+        return ec2.region() + " " + instance;
+    }
+
+    /** The error if EC2 does not show the instance of this node. */
+    KitException unknown(String node) {
+        return new KitException(
+                KitException.Kind.DENIED,
+                "it is not known whether " + instance + " runs",
+                "EC2 shows no such instance in " + ec2.region() + "; it forgets a terminated one after about an hour",
+                "correct the parameters instance-id and region: ark cluster set fencing ec2-fencing ...; if a failover waits and the"
+                        + " instance was terminated: ark node confirm-lost " + node);
+    }
+
     private static ObservedInstance observed(Instance it) {
         return new ObservedInstance(
                 state(it.state()), Optional.ofNullable(it.rootDeviceType()).orElse(DeviceType.EBS));
@@ -42,15 +57,19 @@ record InstanceApi(Ec2Calls ec2, String instance) {
                 .orElse(InstanceStateName.UNKNOWN_TO_SDK_VERSION);
     }
 
-    /** Asks EC2 to stop the instance; sent once. */
-    void stop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
-        ec2.write(
-                "ec2:StopInstances",
-                instance + " was not stopped",
-                client -> client.stopInstances(request -> request.instanceIds(instance)
-                        .force(true)
-                        .skipOsShutdown(shutdown == Ec2FencingSettings.Shutdown.HARD)
-                        .overrideConfiguration(ec2.writeLimit())));
+    /** Asks EC2 to stop the instance, and returns whether it was stopped already. Sent once. */
+    boolean stop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
+        return ec2
+                .write(
+                        "ec2:StopInstances",
+                        instance + " was not stopped",
+                        client -> client.stopInstances(request -> request.instanceIds(instance)
+                                .force(true)
+                                .skipOsShutdown(shutdown == Ec2FencingSettings.Shutdown.HARD)
+                                .overrideConfiguration(ec2.writeLimit())))
+                .stoppingInstances()
+                .stream()
+                .anyMatch(change -> state(change.previousState()) == InstanceStateName.STOPPED);
     }
 
     /** Asks EC2 to start the instance; sent once. */

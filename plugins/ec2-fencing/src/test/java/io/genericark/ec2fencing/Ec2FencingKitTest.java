@@ -14,6 +14,8 @@ import io.genericark.aws.standin.PolicyWatch;
 import io.genericark.aws.standin.SampleNodes;
 import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.awssim.AwsSimOptions;
+import io.genericark.awssim.faults.Fault;
+import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.world.AwsWorld;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.services.ec2.Ec2Client;
@@ -135,12 +139,49 @@ final class Ec2FencingKitTest {
     }
 
     @Test
-    @DisplayName("a throttled, denied or lost answer is no confirmation")
-    void noConfirmation() {
-        for (Trouble trouble : Trouble.values()) {
-            aws.disturb("StopInstances", trouble, 1);
-            refusal();
-        }
+    void aRefusedStopIsNoConfirmation() {
+        aws.disturb("StopInstances", Trouble.DENIED, 1);
+        assertThat(refusal().kind()).isEqualTo(KitException.Kind.DENIED);
+    }
+
+    @Test
+    void aThrottledStopIsRepeatedAndAnUnansweredOneIsFollowedByReads() throws KitException {
+        aws.disturb("StopInstances", Trouble.THROTTLED, 2);
+        aws.disturb("StopInstances", Trouble.REPLY_LOST, 100);
+        kit().fence(ctx);
+        assertThat(state()).isEqualTo("stopped");
+        assertThat(ctx.passed().size()).isBetween(100, 104);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void readsFromBeforeTheLastStartAreNoConfirmation(int failedStops) throws KitException {
+        aws.sim()
+                .faults()
+                .add(Fault.on(Fault.ANY, "StopInstances")
+                        .error("InternalError", 500)
+                        .times(failedStops));
+        var instance = world.region(SampleNodes.REGION)
+                .instance(new InstanceId(nodes.a().instance()))
+                .stop();
+        aws.sim().faults().add(Fault.on(Fault.ANY, Fault.ANY).by(KIT_KEY).stale(Duration.ofSeconds(30)));
+        instance.start();
+
+        kit().fence(ctx);
+
+        assertThat(state()).isEqualTo("stopped");
+    }
+
+    @Test
+    void anInstanceThatEc2NoLongerListsIsOffForANodeThatHasSeenIt() throws KitException {
+        Ec2FencingKit witness = kit();
+        witness.fenceCheck(ctx);
+        ec2.terminateInstances(r -> r.instanceIds(nodes.a().instance()));
+        now = now.plus(Duration.ofHours(2));
+
+        witness.fence(ctx);
+
+        assertThat(refusal().next()).contains("ark node confirm-lost node-a");
     }
 
     @Test

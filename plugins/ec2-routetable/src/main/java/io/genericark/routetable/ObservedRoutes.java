@@ -1,8 +1,10 @@
 package io.genericark.routetable;
 
+import io.genericark.api.KitException;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.network.KnownRoutes.VipRoute;
+import io.genericark.aws.vip.topology.Destination.PrefixList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -64,33 +66,64 @@ record ObservedRoutes(String region, Interface own, List<CidrBlock> vpcBlocks, L
      *
      * @param account its owner
      * @param users the subnets or the gateway, for messages
-     * @param routes its routes by address, without those for prefix lists
+     * @param routes its routes; one for each entry of a prefix list that leads to an interface
+     * @param unreadLists why such lists could not be read
      */
-    record Table(TableId id, String account, Use use, String users, Map<String, String> tags, List<Route> routes) {
+    record Table(
+            TableId id,
+            String account,
+            Use use,
+            String users,
+            Map<String, String> tags,
+            List<Route> routes,
+            List<KitException> unreadLists) {
+        /** Of routes for the same block, AWS prefers a static one, then that of a prefix list. */
+        private static final Comparator<Route> PREFERRED_FIRST = Comparator.comparing(Route::origin)
+                .thenComparing(route -> route.list().isPresent());
+
+        Table(TableId id, String account, Use use, String users, Map<String, String> tags, List<Route> routes) {
+            this(id, account, use, users, tags, routes, List.of());
+        }
+
         Table {
             tags = Map.copyOf(tags);
             routes = List.copyOf(routes);
         }
 
-        /** The route for exactly this block; AWS prefers a static one to a propagated one. */
+        /** The route for exactly this block. */
         Optional<Route> route(CidrBlock destination) {
             return routes.stream()
                     .filter(route -> route.destination().equals(destination))
-                    .min(Comparator.comparing(Route::origin));
+                    .min(PREFERRED_FIRST);
         }
 
         /** The route that a packet to this address takes. */
         Optional<Route> longestMatch(CidrBlock address) {
             return routes.stream()
                     .filter(route -> route.destination().contains(address))
-                    .max(Comparator.comparingInt(route -> route.destination().prefix()));
+                    .min(Comparator.<Route>comparingInt(
+                                    route -> -route.destination().prefix())
+                            .thenComparing(PREFERRED_FIRST));
         }
     }
 
-    record Route(CidrBlock destination, Target target, State state, Origin origin) {
+    record Route(CidrBlock destination, Target target, State state, Origin origin, Optional<PrefixList> list) {
+        Route(CidrBlock destination, Target target, State state, Origin origin) {
+            this(destination, target, state, origin, Optional.empty());
+        }
+
         /** A static route. */
         Route(CidrBlock destination, Target target, State state) {
             this(destination, target, state, Origin.STATIC);
+        }
+
+        Route to(EniId eni) {
+            return new Route(destination, new Target.Eni(eni), State.ACTIVE, origin, list);
+        }
+
+        /** The destination by which EC2 knows it. */
+        String name() {
+            return list.map(PrefixList::id).orElse(destination.toString());
         }
 
         @Override

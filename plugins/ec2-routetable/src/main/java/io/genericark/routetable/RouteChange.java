@@ -16,9 +16,11 @@ sealed interface RouteChange extends Change {
         @Override
         public Step step() {
             return new Step(
-                    target(region, table, vip),
+                    target(region, table, from.name()),
                     from + " -> " + to,
-                    table + " routes " + vip + " to " + from + " instead of this node's " + to);
+                    from.target().equals(new ObservedRoutes.Target.Eni(to))
+                            ? REWRITE
+                            : table + " routes " + from.name() + " to " + from + " instead of this node's " + to);
         }
     }
 
@@ -27,7 +29,7 @@ sealed interface RouteChange extends Change {
         @Override
         public Step step() {
             return new Step(
-                    target(region, table, vip),
+                    target(region, table, vip.toString()),
                     "no route -> " + to,
                     table + " has no route for " + vip + ", and create-missing is on");
         }
@@ -44,7 +46,7 @@ sealed interface RouteChange extends Change {
         }
     }
 
-    private static String target(String region, TableId table, CidrBlock vip) {
-        return region + " " + table + " " + vip;
+    private static String target(String region, TableId table, String destination) {
+        return region + " " + table + " " + destination;
     }
 }

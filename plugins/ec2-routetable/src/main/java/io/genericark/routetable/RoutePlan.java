@@ -9,8 +9,10 @@ import io.genericark.routetable.ObservedRoutes.Interface;
 import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
 import io.genericark.routetable.RouteTableSettings.Check;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Plans the changes that route the VIPs to this node's interface: checks whether that is possible, and combines the {@link VipPlan}
@@ -51,9 +53,14 @@ final class RoutePlan {
                 }
             }
         }
+        // the VIPs of one prefix list share its route
+        Set<String> targets = new HashSet<>();
         return new Reconciliation<>(
                 best(plans),
-                plans.stream().flatMap(plan -> plan.changes().stream()).toList(),
+                plans.stream()
+                        .flatMap(plan -> plan.changes().stream())
+                        .filter(change -> targets.add(change.step().target()))
+                        .toList(),
                 obstacles,
                 remarks);
     }

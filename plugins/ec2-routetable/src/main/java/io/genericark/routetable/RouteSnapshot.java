@@ -10,6 +10,7 @@ import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.AccessObserver;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.observe.ObservationRequest;
+import io.genericark.aws.vip.observe.Purpose;
 import io.genericark.aws.vip.observe.RegionAccess;
 import io.genericark.aws.vip.observe.TopologyObserver;
 import io.genericark.aws.vip.plan.Scope;
@@ -52,7 +53,8 @@ final class RouteSnapshot {
                         .map(role -> new ObservationRequest.Account(role, Optional.empty()))
                         .toList(),
                 new ObservationRequest.NodeNames.Tagged(NODE_TAG));
-        Observation seen = new TopologyObserver().everything(ctx.tag(), ctx, request, calls, ctx.timeLeft());
+        Observation seen =
+                new TopologyObserver().everything(ctx.tag(), ctx, Purpose.SNAPSHOT, request, calls, ctx.timeLeft());
         AccessRules access = new AccessObserver(
                         seen,
                         calls,

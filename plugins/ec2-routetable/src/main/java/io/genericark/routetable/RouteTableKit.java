@@ -137,7 +137,8 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
             return new ObservedRoutes(region, own, List.of(), List.of());
         }
         checkVpc(settings, own);
-        ObservedRoutes observed = new ObservedRoutes(region, own, api.blocks(own.vpc()), api.tables(own.vpc()));
+        ObservedRoutes observed =
+                new ObservedRoutes(region, own, api.blocks(own.vpc()), api.tables(own.vpc(), settings.vips()));
         return observed.without(known.lost(ctx.tag(), settings, observed.routes(settings.vips())));
     }
 
@@ -151,6 +152,11 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
         RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
         node.awaitRole(
                 settings.node(), change.region(), settings.role(), change.step().target() + " was not written");
+    }
+
+    @Override
+    protected List<RouteChange> rewrites(Parameters wanted, ObservedRoutes observed) throws KitException {
+        return RouteTrial.rewrites(RouteTableSettings.of(wanted), observed);
     }
 
     @Override

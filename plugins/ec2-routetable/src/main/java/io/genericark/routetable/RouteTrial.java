@@ -4,12 +4,12 @@ import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.routetable.ObservedRoutes.Route;
 import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
-import io.genericark.routetable.ObservedRoutes.State;
 import io.genericark.routetable.ObservedRoutes.Table;
 import io.genericark.routetable.ObservedRoutes.Target;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The writes for the dry runs: those that a restore makes if another node has the VIP. Pure. */
+/** The writes that a restore makes if another node has the VIP: for dry runs, and against old answers. Pure. */
 final class RouteTrial {
 
     /** A placeholder for another interface; no interface has this id. */
@@ -40,10 +40,19 @@ final class RouteTrial {
                 .changes();
     }
 
+    /** Those of them whose routes seem to lead to this node already. */
+    static List<RouteChange> rewrites(RouteTableSettings wanted, ObservedRoutes observed) {
+        return writes(wanted, observed).stream()
+                .<RouteChange>flatMap(write -> write instanceof RouteChange.ReplaceRoute it
+                                && it.from().target().equals(new Target.Eni(ELSEWHERE))
+                        ? Stream.of(new RouteChange.ReplaceRoute(
+                                it.region(), it.table(), it.vip(), it.from().to(it.to()), it.to()))
+                        : Stream.empty())
+                .toList();
+    }
+
     private static Route elsewhere(Route route, EniId own) {
-        return route.target().equals(new Target.Eni(own))
-                ? new Route(route.destination(), new Target.Eni(ELSEWHERE), State.ACTIVE, route.origin())
-                : route;
+        return route.target().equals(new Target.Eni(own)) ? route.to(ELSEWHERE) : route;
     }
 
     /** The action and its target, as a preflight shows them, with the VIP if there are several. */

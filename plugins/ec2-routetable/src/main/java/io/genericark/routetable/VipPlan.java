@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
  *   <tr><td>own interface, blackhole</td><td>obstacle: no route can fix this, but another node may work</td></tr>
  *   <tr><td>another interface, active or blackhole</td><td>replaced</td></tr>
  *   <tr><td>propagated, or to anything that is not an interface</td><td>never changed</td></tr>
+ *   <tr><td>by a prefix list with more than the VIPs</td><td>never changed</td></tr>
  *   <tr><td>none</td><td>created with create-missing; otherwise not changed</td></tr>
  * </table>
  *
@@ -42,6 +43,7 @@ final class VipPlan {
     private final CidrBlock vip;
     private final List<RouteChange> changes = new ArrayList<>();
     private final List<TableId> blackholes = new ArrayList<>();
+    private final List<KitException> lists = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
     private final List<TableId> routeless = new ArrayList<>();
     private final List<TableId> shared = new ArrayList<>();
@@ -99,6 +101,12 @@ final class VipPlan {
     private void decide(Table table) {
         Optional<Route> route = table.route(vip);
         if (route.isEmpty()) {
+            table.unreadLists()
+                    .forEach(it -> lists.add(refusal(
+                            vip,
+                            table.id() + " may route it by a prefix list, but " + it.what() + ": " + it.why(),
+                            it.next())));
+            leadsToUnknown |= !table.unreadLists().isEmpty();
             decideRouteless(table);
             return;
         }
@@ -121,6 +129,14 @@ final class VipPlan {
                     + ", which only the announcing gateway or Route Server can change");
         } else if (eni.equals(own)) {
             blackholes.add(table.id());
+        } else if (route.list()
+                .filter(list -> !wanted.vips().containsAll(list.entries()))
+                .isPresent()) {
+            lists.add(refusal(
+                    vip,
+                    table.id() + " routes it to " + eni + " by " + route.name()
+                            + ", which also contains other addresses",
+                    "create a separate route for the VIP there"));
         } else {
             write(table, new RouteChange.ReplaceRoute(observed.region(), table.id(), vip, route, own));
         }
@@ -164,7 +180,7 @@ final class VipPlan {
 
     /** The tables that keep clients from this node, by reason. */
     private List<KitException> unchanged() {
-        List<KitException> reasons = new ArrayList<>();
+        List<KitException> reasons = new ArrayList<>(lists);
         if (!shared.isEmpty()) {
             String account = String.join(", ", owners);
             reasons.add(refusal(

@@ -2,13 +2,20 @@ package io.genericark.routetable;
 
 import io.genericark.api.KitException;
 import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.VpcRoute;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.network.Names;
 import io.genericark.aws.network.VpcBlocks;
+import io.genericark.aws.vip.topology.Destination.PrefixList;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
@@ -29,6 +36,9 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
     /** The most tables that EC2 returns at once. */
     private static final int TABLES_AT_ONCE = 100;
 
+    /** How much longer than one call prefix lists may hold up the other routes. */
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(3);
+
     /** A network interface of this node; its state says whether it still exists. */
     ObservedRoutes.Interface networkInterface(EniId eni) throws KitException {
         return node.find(eni).map(it -> networkInterface(eni, it)).orElse(ObservedRoutes.Interface.gone(eni));
@@ -47,7 +57,52 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                                 .toList());
     }
 
-    List<ObservedRoutes.Table> tables(String vpc) throws KitException {
+    /** The tables of a VPC, with the prefix lists by which they may route one of these VIPs to an interface. */
+    List<ObservedRoutes.Table> tables(String vpc, List<CidrBlock> vips) throws KitException {
+        List<RouteTable> tables = describeTables(vpc);
+        List<String> ids = tables.stream()
+                .filter(table -> !hasRoutes(table, vips))
+                .flatMap(VpcApi::listRoutes)
+                .map(Route::destinationPrefixListId)
+                .distinct()
+                .toList();
+        Map<String, PrefixList> lists = new HashMap<>();
+        Map<String, KitException> unread = new HashMap<>();
+        var reads = Parallel.all(
+                        LIST_TIMEOUT.plus(owner.bounds().attempt()),
+                        ids.stream()
+                                .<Callable<List<CidrBlock>>>map(id -> () -> owner.prefixList(id))
+                                .toList())
+                .iterator();
+        boolean dependsOnLists =
+                tables.stream().noneMatch(table -> vips.stream().anyMatch(vip -> hasRoutes(table, List.of(vip))));
+        for (String id : ids) {
+            try {
+                lists.put(id, new PrefixList(id, Parallel.result(reads.next(), "reading " + id)));
+            } catch (KitException e) {
+                if (e.kind() == KitException.Kind.TRANSIENT && dependsOnLists) {
+                    throw e;
+                }
+                unread.put(id, e);
+            }
+        }
+        return tables.stream().map(table -> table(table, lists, unread)).toList();
+    }
+
+    private static boolean hasRoutes(RouteTable table, List<CidrBlock> vips) {
+        return table.routes().stream()
+                .filter(VpcRoute::isStatic)
+                .flatMap(VpcApi::blockOf)
+                .toList()
+                .containsAll(vips);
+    }
+
+    private static Stream<Route> listRoutes(RouteTable table) {
+        return table.routes().stream()
+                .filter(route -> route.destinationPrefixListId() != null && route.networkInterfaceId() != null);
+    }
+
+    private List<RouteTable> describeTables(String vpc) throws KitException {
         return owner.read(
                 "ec2:DescribeRouteTables",
                 "the route tables of " + vpc + " were not read",
@@ -57,7 +112,6 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                                 .overrideConfiguration(owner.readLimit()))
                         .routeTables()
                         .stream()
-                        .map(VpcApi::table)
                         .toList());
     }
 
@@ -65,15 +119,15 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
     void make(RouteChange change) throws KitException {
         switch (change) {
             case RouteChange.ReplaceRoute it ->
-                route(it.table(), it.vip(), it.to()).replace(owner);
+                route(it.table(), it.from().name(), it.to()).replace(owner);
             case RouteChange.CreateRoute it ->
-                route(it.table(), it.vip(), it.to()).create(owner);
+                route(it.table(), it.vip().toString(), it.to()).create(owner);
             case RouteChange.SwitchOffSourceDestCheck it -> node.switchOffSourceDestCheck(it.eni());
         }
     }
 
-    private static VpcRoute route(TableId table, CidrBlock vip, EniId target) {
-        return new VpcRoute(table.value(), vip.toString(), target.value());
+    private static VpcRoute route(TableId table, String destination, EniId target) {
+        return new VpcRoute(table.value(), destination, target.value());
     }
 
     private static ObservedRoutes.Interface networkInterface(EniId eni, NetworkInterface it) {
@@ -87,7 +141,8 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                 it.attachment() == null ? ObservedRoutes.Attachment.DETACHED : ObservedRoutes.Attachment.ATTACHED);
     }
 
-    private static ObservedRoutes.Table table(RouteTable table) {
+    private static ObservedRoutes.Table table(
+            RouteTable table, Map<String, PrefixList> lists, Map<String, KitException> unread) {
         boolean gateway = table.associations().stream().anyMatch(association -> association.gatewayId() != null);
         String users = table.associations().stream().map(VpcApi::user).collect(Collectors.joining(", "));
         return new ObservedRoutes.Table(
@@ -96,7 +151,15 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                 gateway ? ObservedRoutes.Use.GATEWAY : ObservedRoutes.Use.SUBNETS,
                 users.isEmpty() ? "no subnet" : users,
                 table.tags().stream().collect(Collectors.toMap(Tag::key, Tag::value)),
-                table.routes().stream().flatMap(VpcApi::route).toList());
+                table.routes().stream()
+                        .flatMap(route -> routes(
+                                route,
+                                Optional.ofNullable(route.destinationPrefixListId())
+                                        .map(lists::get)))
+                        .toList(),
+                listRoutes(table)
+                        .flatMap(route -> Stream.ofNullable(unread.get(route.destinationPrefixListId())))
+                        .toList());
     }
 
     private static String user(RouteTableAssociation association) {
@@ -105,15 +168,21 @@ record VpcApi(Ec2Calls node, Ec2Calls owner) {
                 : Names.firstOf(association.subnetId(), association.gatewayId());
     }
 
-    /** Empty for a route with a prefix list. */
-    private static Stream<ObservedRoutes.Route> route(Route route) {
+    private static Stream<CidrBlock> blockOf(Route route) {
         return Stream.of(route.destinationCidrBlock(), route.destinationIpv6CidrBlock())
                 .filter(Objects::nonNull)
+                .map(CidrBlock::parse);
+    }
+
+    private static Stream<ObservedRoutes.Route> routes(Route route, Optional<PrefixList> list) {
+        return list.map(it -> it.entries().stream())
+                .orElse(blockOf(route))
                 .map(destination -> new ObservedRoutes.Route(
-                        CidrBlock.parse(destination),
+                        destination,
                         target(route),
                         VpcRoute.isActive(route) ? ObservedRoutes.State.ACTIVE : ObservedRoutes.State.BLACKHOLE,
-                        VpcRoute.isStatic(route) ? ObservedRoutes.Origin.STATIC : ObservedRoutes.Origin.PROPAGATED));
+                        VpcRoute.isStatic(route) ? ObservedRoutes.Origin.STATIC : ObservedRoutes.Origin.PROPAGATED,
+                        list));
     }
 
     private static ObservedRoutes.Target target(Route route) {

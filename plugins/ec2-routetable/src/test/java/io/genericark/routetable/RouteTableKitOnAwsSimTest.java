@@ -3,6 +3,7 @@ package io.genericark.routetable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
 import io.genericark.aws.identity.AwsNode;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -249,5 +251,68 @@ final class RouteTableKitOnAwsSimTest extends RouteTableKitContract {
         } catch (KitException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Lets one table route these blocks to node b by a prefix list, and the others by the VIP itself. */
+    private TableId routedByList(String... blocks) {
+        TableId table = vpc().leadingTo(vpc().b()).tables().getFirst();
+        String list = vpc().ec2()
+                .createManagedPrefixList(r -> r.prefixListName("vips")
+                        .addressFamily("IPv4")
+                        .maxEntries(blocks.length)
+                        .entries(Stream.of(blocks)
+                                .map(block ->
+                                        AddPrefixListEntry.builder().cidr(block).build())
+                                .toList()))
+                .prefixList()
+                .prefixListId();
+        vpc().delete(table);
+        vpc().ec2()
+                .createRoute(r -> r.routeTableId(table.value())
+                        .destinationPrefixListId(list)
+                        .networkInterfaceId(eni(vpc().b())));
+        return table;
+    }
+
+    private Stream<String> interfacesOf(TableId table) {
+        return vpc()
+                .ec2()
+                .describeRouteTables(r -> r.routeTableIds(table.value()))
+                .routeTables()
+                .getFirst()
+                .routes()
+                .stream()
+                .flatMap(route -> Stream.ofNullable(route.networkInterfaceId()));
+    }
+
+    @Test
+    void aPrefixListWithOnlyTheVipsIsMovedByOneWrite() throws KitException {
+        TableId table = routedByList(SampleVpc.VIP, "10.99.0.11/32");
+        Run run = on(vpc().a(), "vip=10.99.0.10,10.99.0.11");
+        restore(run);
+
+        assertThat(interfacesOf(table)).containsExactly(eni(vpc().a()));
+        assertThat(aws.sim().log().calls("ReplaceRoute")).hasSize(3);
+        assertThat(run.ctx().warnings()).isEmpty();
+    }
+
+    @Test
+    void aPrefixListThatHasOtherAddressesOrIsUnreadableIsNamed() throws KitException {
+        TableId table = routedByList(SampleVpc.VIP, "192.0.2.0/24");
+        Run run = on(vpc().a());
+        restore(run);
+
+        assertThat(interfacesOf(table)).containsExactly(eni(vpc().b()));
+        assertThat(run.kit().quickCheck(run.ctx()))
+                .isInstanceOf(Health.Healthy.class)
+                .asString()
+                .contains(table.value(), "other addresses");
+        aws.sim()
+                .faults()
+                .add(Fault.on(Fault.ANY, "GetManagedPrefixListEntries").denied());
+        assertThat(run.kit().quickCheck(run.ctx()))
+                .isInstanceOf(Health.Healthy.class)
+                .asString()
+                .contains(table.value(), "allow ec2:GetManagedPrefixListEntries");
     }
 }

@@ -13,13 +13,20 @@ sealed interface EipChange extends Change {
     /** Associates the address with this node. AWS ends any earlier association. */
     record Associate(String region, ObservedAddresses.Address address, EniId to, IpAddress privateIp)
             implements EipChange {
+        boolean seemsInPlace() {
+            return address.leadsTo(to, privateIp);
+        }
+
         @Override
         public Step step() {
             return new Step(
                     target(region, address),
                     address.place() + " -> " + to + " " + privateIp,
-                    address.publicIp() + " points " + (address.association().isPresent() ? "to " : "") + address.place()
-                            + ", not to this node's " + to + " " + privateIp);
+                    seemsInPlace()
+                            ? REWRITE
+                            : address.publicIp() + " points "
+                                    + (address.association().isPresent() ? "to " : "") + address.place()
+                                    + ", not to this node's " + to + " " + privateIp);
         }
     }
 

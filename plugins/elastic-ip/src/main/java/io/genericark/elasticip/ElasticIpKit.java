@@ -101,6 +101,14 @@ public final class ElasticIpKit extends Ec2Kit<ObservedAddresses, EipChange> imp
     }
 
     @Override
+    protected List<EipChange> rewrites(Parameters wanted, ObservedAddresses observed) throws KitException {
+        return EipPlan.association(EipSettings.of(wanted), observed)
+                .filter(EipChange.Associate::seemsInPlace)
+                .<List<EipChange>>map(List::of)
+                .orElse(List.of());
+    }
+
+    @Override
     protected void apply(KitContext ctx, EipChange change) throws KitException {
         AddressApi api = api(ctx, EipSettings.of(ctx.parameters()), change.region());
         switch (change) {

@@ -21,7 +21,9 @@ sealed interface AddressChange extends Change {
             return new Step(
                     region + " " + ip,
                     holder + " -> " + to,
-                    ip + " is assigned to " + holder + ", not to this node's " + to);
+                    from.filter(it -> it.id().equals(to)).isPresent()
+                            ? REWRITE
+                            : ip + " is assigned to " + holder + ", not to this node's " + to);
         }
     }
 

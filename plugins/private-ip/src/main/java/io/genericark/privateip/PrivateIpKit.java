@@ -19,6 +19,7 @@ import io.genericark.aws.network.EniId;
 import io.genericark.privateip.ObservedInterface.Metadata;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.pf4j.Extension;
 
@@ -111,6 +112,17 @@ public final class PrivateIpKit extends Ec2Kit<ObservedInterface, AddressChange>
     @Override
     protected Reconciliation<AddressChange> plan(Parameters wanted, ObservedInterface observed) throws KitException {
         return AddressPlan.of(PrivateIpSettings.of(wanted).ip(), observed);
+    }
+
+    @Override
+    protected List<AddressChange> rewrites(Parameters wanted, ObservedInterface observed) throws KitException {
+        return observed.location() instanceof ObservedInterface.Location.Here
+                ? List.of(new AddressChange.Assignment(
+                        observed.region(),
+                        PrivateIpSettings.of(wanted).ip(),
+                        Optional.of(observed.own()),
+                        observed.own().id()))
+                : List.of();
     }
 
     @Override

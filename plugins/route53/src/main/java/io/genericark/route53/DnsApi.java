@@ -72,10 +72,12 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
         String what = "hosted zone " + name + " was not looked up";
         turn.await(what);
         return AwsCall.read("route53:ListHostedZonesByName", region, what)
-                .run(() -> client.listHostedZonesByName(request -> {
-                    request.dnsName(name.value()).maxItems(PAGE).overrideConfiguration(bounds.read());
-                    from.ifPresent(request::hostedZoneId);
-                }));
+                .run(
+                        bounds,
+                        () -> client.listHostedZonesByName(request -> {
+                            request.dnsName(name.value()).maxItems(PAGE).overrideConfiguration(bounds.read());
+                            from.ifPresent(request::hostedZoneId);
+                        }));
     }
 
     List<RecordSet> records(String zone, DnsName name) throws KitException {
@@ -102,14 +104,16 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
         String what = "the records of " + name + " in zone " + zone + " were not read";
         turn.await(what);
         return AwsCall.read("route53:ListResourceRecordSets", region, what)
-                .run(() -> client.listResourceRecordSets(request -> {
-                    request.hostedZoneId(zone)
-                            .startRecordName(name.value())
-                            .maxItems(PAGE)
-                            .overrideConfiguration(bounds.read());
-                    before.ifPresent(page -> request.startRecordType(page.nextRecordType())
-                            .startRecordIdentifier(page.nextRecordIdentifier()));
-                }));
+                .run(
+                        bounds,
+                        () -> client.listResourceRecordSets(request -> {
+                            request.hostedZoneId(zone)
+                                    .startRecordName(name.value())
+                                    .maxItems(PAGE)
+                                    .overrideConfiguration(bounds.read());
+                            before.ifPresent(page -> request.startRecordType(page.nextRecordType())
+                                    .startRecordIdentifier(page.nextRecordIdentifier()));
+                        }));
     }
 
     /** Fails TRANSIENT, and changes nothing, if the record is not as the write expects. */
@@ -136,7 +140,9 @@ record DnsApi(String region, Route53Client client, CallBounds bounds, Turn turn)
         String what = "the state of change " + changeId + " was not read";
         turn.await(what);
         return state(AwsCall.read("route53:GetChange", region, what)
-                .run(() -> client.getChange(request -> request.id(changeId).overrideConfiguration(bounds.read())))
+                .run(
+                        bounds,
+                        () -> client.getChange(request -> request.id(changeId).overrideConfiguration(bounds.read())))
                 .changeInfo());
     }
 

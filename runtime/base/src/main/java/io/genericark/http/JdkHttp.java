@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 /** HTTP/1.1 by the JDK's client, through the proxies that the environment names. */
 public final class JdkHttp implements Http {
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(3);
-    private static final String DISABLED_FOR_TUNNELS = "jdk.http.auth.tunneling.disabledSchemes";
 
     private final Proxies proxies;
     private HttpClient client; // guarded by this
@@ -26,9 +25,7 @@ public final class JdkHttp implements Http {
     /** A client for a process with these environment variables. */
     public JdkHttp(Map<String, String> variables) {
         proxies = Proxies.of(variables);
-        if (proxies.needPassword() && System.getProperty(DISABLED_FOR_TUNNELS) == null) {
-            System.setProperty(DISABLED_FOR_TUNNELS, ""); // otherwise the JDK sends no password to a proxy for HTTPS
-        }
+        Proxies.allowPasswords();
         client = connect();
     }
 

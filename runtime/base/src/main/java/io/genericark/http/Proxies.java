@@ -18,7 +18,9 @@ import java.util.stream.Stream;
  * The proxies that {@code https_proxy}, {@code http_proxy} and {@code no_proxy} name, in lower or upper case, as the AWS SDKs read them.
  * Without {@code https_proxy} the other one counts for HTTPS too, as in the SDK for Java. Metadata services are never asked through a proxy.
  */
-final class Proxies extends ProxySelector {
+public final class Proxies extends ProxySelector {
+    private static final String DISABLED_FOR_TUNNELS = "jdk.http.auth.tunneling.disabledSchemes";
+
     private final Optional<URI> https;
     private final Optional<URI> http;
     private final List<String> direct;
@@ -29,7 +31,12 @@ final class Proxies extends ProxySelector {
         this.direct = direct;
     }
 
-    static Proxies of(Map<String, String> variables) {
+    /**
+     * Reads these environment variables.
+     *
+     * @throws IllegalArgumentException with a message for the operator if one is no URL
+     */
+    public static Proxies of(Map<String, String> variables) {
         Optional<URI> http = proxy(variables, "http_proxy");
         List<String> direct = find(variables, "no_proxy").stream()
                 .flatMap(names -> Stream.of(names.split(",", -1)))
@@ -61,12 +68,15 @@ final class Proxies extends ProxySelector {
                 .findFirst();
     }
 
-    boolean needPassword() {
-        return Stream.of(https, http).flatMap(Optional::stream).anyMatch(proxy -> proxy.getRawUserInfo() != null);
+    /** Lets the JDK send a password to a proxy for HTTPS. Call it before the first request of the process. */
+    public static void allowPasswords() {
+        if (System.getProperty(DISABLED_FOR_TUNNELS) == null) {
+            System.setProperty(DISABLED_FOR_TUNNELS, "");
+        }
     }
 
     /** The header Proxy-Authorization for a request to this URL, if its proxy needs one. */
-    Optional<String> authorization(URI url) {
+    public Optional<String> authorization(URI url) {
         return proxyOf(url)
                 .map(URI::getUserInfo)
                 .map(name -> "Basic " + Base64.getEncoder().encodeToString(name.getBytes(StandardCharsets.UTF_8)));
@@ -80,7 +90,8 @@ final class Proxies extends ProxySelector {
                 .orElse(Proxy.NO_PROXY));
     }
 
-    private Optional<URI> proxyOf(URI url) {
+    /** The proxy for a request to this URL, with its password. */
+    public Optional<URI> proxyOf(URI url) {
         String host = String.valueOf(url.getHost()).toLowerCase(Locale.ROOT);
         if (isOfThisMachine(host) || direct.stream().anyMatch(name -> covers(name, host))) {
             return Optional.empty();

@@ -43,7 +43,7 @@ class ProxiesTest {
                         .getFirst()
                         .address()))
                 .endsWith("127.0.0.1:3");
-        assertThat(proxies.needPassword()).isFalse();
+        assertThat(proxies.authorization(URI.create("https://example.invalid"))).isEmpty();
     }
 
     @Test

@@ -24,6 +24,8 @@ public final class InstanceOperations {
     /** The image that every region has. */
     public static final String IMAGE = "ami-0000000000000cafe";
 
+    private static final Duration TERMINATED_IS_LISTED = Duration.ofHours(1);
+
     private final Region region;
 
     public InstanceOperations(Region region) {
@@ -148,11 +150,14 @@ public final class InstanceOperations {
         return stopping;
     }
 
-    /** Instances whose time has come are stopped. */
+    /** Instances whose time has come are stopped, or no longer listed. */
     public void settle() {
         for (Instance instance : region.instances().all()) {
             if (instance.state() == State.STOPPING && !region.clock().instant().isBefore(instance.stopped())) {
                 change(instance, State.STOPPED);
+            } else if (instance.state() == State.TERMINATED
+                    && region.clock().instant().isAfter(instance.stopped().plus(TERMINATED_IS_LISTED))) {
+                region.instances().remove(instance.id());
             }
         }
     }
@@ -176,7 +181,7 @@ public final class InstanceOperations {
             }
         }
         region.storage().instanceGone(id);
-        return change(region.instances().get(id), State.TERMINATED);
+        return change(region.instances().get(id).terminatedAt(region.clock().instant()), State.TERMINATED);
     }
 
     private Instance change(Instance instance, State state) {

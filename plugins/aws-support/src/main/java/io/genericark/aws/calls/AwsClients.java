@@ -76,7 +76,7 @@ public final class AwsClients implements AutoCloseable {
 
     /** Clients with these credentials. */
     public AwsClients(AwsCredentialsProvider credentials) {
-        this(credentials, ProxiedHttpClient.create(CONNECT_TIMEOUT), InstantSource.system());
+        this(credentials, new ProxiedHttpClient(System.getenv(), CONNECT_TIMEOUT), InstantSource.system());
     }
 
     AwsClients(AwsCredentialsProvider credentials, SdkHttpClient http, InstantSource clock) {

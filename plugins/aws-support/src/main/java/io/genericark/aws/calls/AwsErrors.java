@@ -13,11 +13,14 @@ import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
@@ -47,6 +50,10 @@ public final class AwsErrors {
     /** The SDK has no exception type for this, only a message. */
     private static final String NO_CREDENTIALS = "Unable to load credentials";
 
+    /** Policies that deny what the role's own allows. AWS names them only in its message. */
+    private static final Pattern OTHER_POLICY =
+            Pattern.compile("(service control|resource control|VPC endpoint|session) policy|permissions boundary");
+
     private static final String NO_STEP = "";
     private static final String RETRY = "nothing; it is retried automatically";
     /** The usual reason why a node gets no answer: its only way out was the address that moves. */
@@ -75,6 +82,13 @@ public final class AwsErrors {
             if (at instanceof RoleNotAssumed unsent) {
                 return unsent.told(call);
             }
+            if (at instanceof ProxiedHttpClient.ProxyFailure proxy) {
+                String why = proxy.getMessage() + " (" + root(error) + ")";
+                String next = "check that proxy, and HTTPS_PROXY and NO_PROXY of this node";
+                return isUnreachable(error)
+                        ? told(call, TRANSIENT, why, next, error)
+                        : unanswered(call, why, next, error);
+            }
         }
         if (WrongTime.isReasonFor(error)) {
             return told(
@@ -88,13 +102,20 @@ public final class AwsErrors {
         if (error instanceof AwsServiceException answered) {
             return answered(call, answered);
         }
-        if (isAnyOf(error, ConnectException.class, UnknownHostException.class, NoRouteToHostException.class)
-                || isAnyOf(error, SSLHandshakeException.class)) {
+        if (isUnreachable(error)) {
             return told(
                     call,
                     TRANSIENT,
                     "the endpoint in " + call.region() + " cannot be reached (" + root(error) + ")",
                     OWN_WAY + "; otherwise check network, endpoint and the AWS Health Dashboard",
+                    error);
+        }
+        if (error instanceof ApiCallTimeoutException && call.effect() == Effect.READ) {
+            return told(
+                    call,
+                    TRANSIENT,
+                    "no answer from " + call.region() + " within the time of the action",
+                    "raise the resource's policy restore-timeout or check-timeout; if no call is ever answered, check this node's way to AWS",
                     error);
         }
         if (says(error, NO_CREDENTIALS)) {
@@ -105,6 +126,15 @@ public final class AwsErrors {
                 "no answer from " + call.region() + " (" + root(error) + ")",
                 "nothing if it passes; otherwise " + OWN_WAY,
                 error);
+    }
+
+    private static boolean isUnreachable(SdkException error) {
+        return isAnyOf(
+                error,
+                ConnectException.class,
+                UnknownHostException.class,
+                NoRouteToHostException.class,
+                SSLHandshakeException.class);
     }
 
     /** Whether a failure is only throttling, which passes by itself. */
@@ -139,6 +169,10 @@ public final class AwsErrors {
     private static KitException answered(AwsCall call, AwsServiceException error) {
         String code = codeOf(error);
         Entry entry = code.equals(AUTH_FAILURE) && error.statusCode() == 400 ? NOT_YOURS : TABLE.get(code);
+        Matcher policy = OTHER_POLICY.matcher(messageOf(error));
+        if (entry != null && policy.find()) {
+            entry = new Entry(entry.kind(), "a " + policy.group() + " denies %s", "allow %s in that " + policy.group());
+        }
         if (entry != null) {
             String why = entry.why().formatted(call.action()) + " (" + code + " in " + call.region() + ": "
                     + messageOf(error) + ")";
@@ -170,7 +204,7 @@ public final class AwsErrors {
                         INDETERMINATE,
                         call.action() + " was sent, but its outcome is unknown (" + call.what() + "?)",
                         why,
-                        NO_STEP,
+                        isAnyOf(error, ProxiedHttpClient.ProxyFailure.class) ? next : NO_STEP,
                         error)
                 : told(call, TRANSIENT, why, next, error);
     }
@@ -270,11 +304,19 @@ public final class AwsErrors {
                                 .of("InvalidParameterValue", "InvalidParameterCombination", "InvalidInput"),
                         denied("%s would exceed a quota", "remove unused routes, or request a higher quota from AWS")
                                 .of("RouteLimitExceeded", "MaxRoutesLimitExceeded"),
-                        denied("%s failed: no such route table", "correct the parameter tables")
+                        denied(
+                                        "%s failed: no such route table",
+                                        "nothing if it was just deleted; otherwise correct its id")
                                 .of(
                                         "InvalidRouteTableID.NotFound",
                                         "InvalidRouteTableId.Malformed",
                                         "InvalidRouteTableID.Malformed"),
+                        denied(
+                                        "%s failed: this account cannot see the prefix list",
+                                        "share the list with this account, or delete the routes that use it")
+                                .of("InvalidPrefixListID.NotFound"),
+                        retried("the instance is changing state, so EC2 refused %s")
+                                .of("IncorrectInstanceState"),
                         denied("%s failed: no such network interface", "correct the parameters eni and region")
                                 .of(
                                         "InvalidNetworkInterfaceID.NotFound",

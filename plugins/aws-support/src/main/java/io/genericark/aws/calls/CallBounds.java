@@ -6,14 +6,18 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 
 /**
- * How long calls to AWS may take: one attempt never longer than the cluster's longest call, and all attempts together no longer
- * than the time left for the action. The cluster's time budget relies on the former, because a request to AWS cannot be withdrawn
- * after the lease has ended.
+ * How long calls to AWS may take. A write has the cluster's longest call: the cluster's time budget relies on that, because a request cannot be
+ * withdrawn after the lease has ended. A read has the time of the action, in attempts of growing length, so that one dead connection does not
+ * use it up. Thread-safe.
  */
 public final class CallBounds {
 
@@ -22,12 +26,16 @@ public final class CallBounds {
 
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
+    private static final Duration FIRST_READ = Duration.ofSeconds(3);
+
     private final Supplier<Duration> timeLeft;
     private final Duration attempt;
+    private final AtomicReference<Duration> readAttempt;
 
     private CallBounds(Supplier<Duration> timeLeft, Duration attempt) {
         this.timeLeft = timeLeft;
         this.attempt = attempt;
+        this.readAttempt = new AtomicReference<>(Collections.max(List.of(attempt, FIRST_READ)));
     }
 
     /** The parameter {@code call-timeout}, for a kit's descriptor. */
@@ -35,7 +43,7 @@ public final class CallBounds {
         return ParameterSpec.optional(
                         PARAMETER,
                         ParameterType.DURATION,
-                        "timeout of one AWS call; default and maximum: ark.timing.longest-call")
+                        "timeout of one write to AWS; default and maximum: ark.timing.longest-call")
                 .within(100, 60_000);
     }
 
@@ -72,20 +80,36 @@ public final class CallBounds {
         return new CallBounds(timeLeft, attempt);
     }
 
-    /** The same for reads that take no longer than one call may, retries included: the endpoint may be down. */
-    public CallBounds withinOneCall() {
-        return new CallBounds(() -> shorter(attempt, timeLeft.get()), attempt);
-    }
-
-    /** The timeout of one attempt. */
+    /** The timeout of one write. */
     public Duration attempt() {
         return attempt;
     }
 
-    /** For a call that changes nothing; the client may repeat it. */
+    /** For a call that changes nothing, within {@link AwsCall#run(CallBounds, Supplier)}. */
     public Consumer<AwsRequestOverrideConfiguration.Builder> read() {
-        Duration total = atLeastShortest(timeLeft.get());
-        return request -> request.apiCallTimeout(total).apiCallAttemptTimeout(shorter(attempt, total));
+        Duration total = shorter(readAttempt.get(), leftForReads());
+        return request -> request.apiCallTimeout(total);
+    }
+
+    /** Repeats a read that has timed out with three times as long, while the action has that time. */
+    <R> R repeating(Supplier<R> read) {
+        while (true) {
+            Duration limit = readAttempt.get();
+            boolean isLast = limit.compareTo(leftForReads()) >= 0;
+            try {
+                return read.get();
+            } catch (ApiCallTimeoutException e) {
+                if (isLast) {
+                    throw e;
+                }
+                readAttempt.compareAndSet(limit, limit.multipliedBy(3));
+            }
+        }
+    }
+
+    /** A read ends before its action does, so that the action can say which read it was. */
+    private Duration leftForReads() {
+        return atLeastShortest(timeLeft.get().multipliedBy(9).dividedBy(10));
     }
 
     /** For a call that changes something; it is sent once. */

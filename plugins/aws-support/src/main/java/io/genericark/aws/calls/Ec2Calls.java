@@ -2,7 +2,9 @@ package io.genericark.aws.calls;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,12 +32,12 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
 
     /** Makes a call that changes nothing; see {@link AwsCall}. */
     public <R> R read(String action, String what, Function<Ec2Client, R> call) throws KitException {
-        return AwsCall.read(action, region, what).run(() -> call.apply(reader));
+        return AwsCall.read(action, region, what).run(bounds, () -> call.apply(reader));
     }
 
     /** Makes a call that changes something; see {@link AwsCall}. */
-    public void write(String action, String what, Function<Ec2Client, ?> call) throws KitException {
-        AwsCall.write(action, region, what).run(() -> call.apply(writer));
+    public <R> R write(String action, String what, Function<Ec2Client, R> call) throws KitException {
+        return AwsCall.write(action, region, what).run(() -> call.apply(writer));
     }
 
     /** The timeouts for the request of a read. */
@@ -51,10 +53,12 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
     /** A network interface; empty if the region has none with this id that the caller may see. */
     public Optional<NetworkInterface> find(EniId eni) throws KitException {
         return AwsCall.read("ec2:DescribeNetworkInterfaces", region, unread(eni))
-                .run(() -> reader.describeNetworkInterfaces(
-                        // an unknown id gives an empty result with a filter, but an error with a parameter
-                        request -> request.filters(filter("network-interface-id", eni.value()))
-                                .overrideConfiguration(bounds.read())))
+                .run(
+                        bounds,
+                        () -> reader.describeNetworkInterfaces(
+                                // an unknown id gives an empty result with a filter, but an error with a parameter
+                                request -> request.filters(filter("network-interface-id", eni.value()))
+                                        .overrideConfiguration(bounds.read())))
                 .networkInterfaces()
                 .stream()
                 .findFirst();
@@ -72,6 +76,20 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
                         unread(eni),
                         "it does not exist in " + region,
                         "correct the parameters eni and region"));
+    }
+
+    /** The entries of a managed prefix list. */
+    public List<CidrBlock> prefixList(String id) throws KitException {
+        return read(
+                "ec2:GetManagedPrefixListEntries",
+                "the entries of " + id + " in " + region + " were not read",
+                client -> client
+                        .getManagedPrefixListEntriesPaginator(
+                                it -> it.prefixListId(id).maxResults(100).overrideConfiguration(readLimit()))
+                        .entries()
+                        .stream()
+                        .map(entry -> CidrBlock.parse(entry.cidr()))
+                        .toList());
     }
 
     /** Switches off the source/destination check, so that an interface accepts packets to other addresses. Sent once; blocks. */

@@ -69,9 +69,10 @@ public final class Parallel {
         throw failure(finished, name);
     }
 
-    /** Whether a part failed only because time ran out. */
+    /** Whether a part failed only because time ran out, or the action was cancelled. */
     public static boolean isCutOff(KitException failure) {
-        return failure.getCause() instanceof CancellationException;
+        return failure.getCause() instanceof CancellationException
+                || failure.getCause() instanceof InterruptedException;
     }
 
     /** Why a finished part has no result. */

@@ -45,12 +45,14 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
 
     private Finding finding(String action, String resource, String caller) throws KitException {
         List<EvaluationResult> results = AwsCall.read(SIMULATE, place.region(), action + " was not checked")
-                .run(() -> clients.reader(IamClient.class, IamClient::builder, place)
-                        .simulatePrincipalPolicy(request -> request.policySourceArn(principal(caller))
-                                .actionNames(action)
-                                .resourceArns(resource)
-                                .overrideConfiguration(bounds.read()))
-                        .evaluationResults());
+                .run(
+                        bounds,
+                        () -> clients.reader(IamClient.class, IamClient::builder, place)
+                                .simulatePrincipalPolicy(request -> request.policySourceArn(principal(caller))
+                                        .actionNames(action)
+                                        .resourceArns(resource)
+                                        .overrideConfiguration(bounds.read()))
+                                .evaluationResults());
         boolean allowed = !results.isEmpty()
                 && results.stream().allMatch(it -> it.evalDecision() == PolicyEvaluationDecisionType.ALLOWED);
         List<String> open = results.stream()
@@ -75,9 +77,11 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
 
     private String caller() throws KitException {
         return AwsCall.read("sts:GetCallerIdentity", place.region(), "this node's role was not read")
-                .run(() -> clients.reader(StsClient.class, StsClient::builder, place)
-                        .getCallerIdentity(request -> request.overrideConfiguration(bounds.read()))
-                        .arn());
+                .run(
+                        bounds,
+                        () -> clients.reader(StsClient.class, StsClient::builder, place)
+                                .getCallerIdentity(request -> request.overrideConfiguration(bounds.read()))
+                                .arn());
     }
 
     /** Simulates a session as its role. The session's ARN does not contain the path of the role. */

@@ -185,12 +185,14 @@ public final class InstanceMetadata {
         }
 
         private static KitException refused(HttpRequest request, int status) {
+            // 429 is throttling, and 401 an expired token
+            boolean passes = status >= 500 || status == 429 || status == 401;
             return new KitException(
-                    status >= 500 ? Kind.TRANSIENT : Kind.DENIED,
+                    passes ? Kind.TRANSIENT : Kind.DENIED,
                     "cannot read this instance's metadata",
                     "the instance metadata service answered " + status + " to " + request.method() + " "
                             + request.uri(),
-                    "allow IMDSv2 on this instance (HttpEndpoint enabled)");
+                    passes ? "nothing; it is asked again" : "allow IMDSv2 on this instance (HttpEndpoint enabled)");
         }
     }
 }

@@ -75,13 +75,15 @@ public final class AwsForScripts implements ScriptLibrary {
         boolean writes = changes(service, operation);
         AwsClients.Place place = new AwsClients.Place(region(options), endpoint(options));
         CallBounds bounds = CallBounds.ofCluster(ctx);
-        SdkPojo request = request(method, arguments, writes ? bounds.write() : bounds.read());
+
         String action = service + ":" + operation.substring(0, 1).toUpperCase(Locale.ROOT) + operation.substring(1);
         String what = action + " for " + ctx.tag();
         AwsCall call =
                 writes ? AwsCall.write(action, place.region(), what) : AwsCall.read(action, place.region(), what);
         Object target = clientFor(client, place, writes);
-        return PlainData.of((SdkPojo) call.run(() -> invoke(method, target, request)));
+        return PlainData.of((SdkPojo) call.run(
+                bounds,
+                () -> invoke(method, target, request(method, arguments, writes ? bounds.write() : bounds.read()))));
     }
 
     private static Class<? extends SdkAutoCloseable> client(String service) throws KitException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.DisplayName;
@@ -121,13 +122,25 @@ class AwsErrorsTest {
     @Test
     @DisplayName("a node without a way to AWS is told the usual reason")
     void noWay() {
-        for (SdkClientException error : new SdkClientException[] {
-            ApiCallTimeoutException.create(2000), SdkClientException.create("no", new ConnectException("refused"))
-        }) {
-            assertThat(AwsErrors.translate(READ, error).next())
-                    .contains("does not depend on the service's address")
-                    .contains("NAT gateway");
-        }
+        assertThat(AwsErrors.translate(READ, SdkClientException.create("no", new ConnectException("refused")))
+                        .next())
+                .contains("does not depend on the service's address", "NAT gateway");
+    }
+
+    @Test
+    void theAdviceNamesThePolicyOrTheProxyThatRefused() {
+        Ec2Exception denied = answer("UnauthorizedOperation", 403);
+        var byOrganization = denied.toBuilder()
+                .awsErrorDetails(denied.awsErrorDetails().toBuilder()
+                        .errorMessage("not authorized with an explicit deny in a service control policy")
+                        .build())
+                .build();
+        var byProxy = SdkClientException.create(
+                "no", new ProxiedHttpClient.ProxyFailure("no answer through the proxy p", new IOException("407")));
+
+        assertThat(AwsErrors.translate(WRITE, byOrganization).next())
+                .isEqualTo("allow ec2:ReplaceRoute in that service control policy");
+        assertThat(AwsErrors.translate(READ, byProxy)).hasMessageContainingAll("the proxy p (407)", "HTTPS_PROXY");
     }
 
     private static Ec2Exception answer(String code, int status) {

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 
 class CallBoundsTest {
 
@@ -34,7 +35,7 @@ class CallBoundsTest {
             AwsRequestOverrideConfiguration built = builder.build();
             return new Told(
                     built.apiCallTimeout().orElseThrow(),
-                    built.apiCallAttemptTimeout().orElseThrow());
+                    built.apiCallAttemptTimeout().or(built::apiCallTimeout).orElseThrow());
         }
 
         static Told of(long callMillis, long attemptMillis) {
@@ -43,11 +44,18 @@ class CallBoundsTest {
     }
 
     @Test
-    @DisplayName(
-            "without call-timeout one attempt takes as long as the cluster lets it; a read may use the action's time")
-    void followsTheCluster() throws KitException {
+    @DisplayName("a read that times out is repeated with more time, until the action's is used up")
+    void reads() throws KitException {
         CallBounds bounds = CallBounds.of(ctx.within(Duration.ofSeconds(30)));
-        assertThat(Told.by(bounds.read())).isEqualTo(Told.of(30_000, 1_000));
+        KitException failure = catchThrowableOfType(
+                KitException.class,
+                () -> AwsCall.read("ec2:Look", "here", "it was not read").run(bounds, () -> {
+                    ctx.pass(Told.by(bounds.read()).call());
+                    throw ApiCallTimeoutException.create(1);
+                }));
+
+        assertThat(ctx.passed()).extracting(Duration::toMillis).containsExactly(3_000L, 9_000L, 16_200L);
+        assertThat(failure.next()).contains("restore-timeout").doesNotContain("NAT");
     }
 
     @Test
@@ -60,7 +68,7 @@ class CallBoundsTest {
     @DisplayName("nothing takes longer than the action has time")
     void littleTime() throws KitException {
         CallBounds bounds = CallBounds.of(ctx.within(Duration.ofMillis(200)));
-        assertThat(Told.by(bounds.read())).isEqualTo(Told.of(200, 200));
+        assertThat(Told.by(bounds.read())).isEqualTo(Told.of(180, 180));
         assertThat(Told.by(bounds.write())).isEqualTo(Told.of(200, 200));
     }
 

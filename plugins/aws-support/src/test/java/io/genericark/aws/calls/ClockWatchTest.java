@@ -10,13 +10,13 @@ import io.genericark.aws.standin.SimUnderTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Ec2Exception;
 
@@ -59,7 +59,7 @@ class ClockWatchTest {
         InstantSource clock = () -> Instant.now().plus(ahead);
         try (AwsClients clients = new AwsClients(
                 StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")),
-                UrlConnectionHttpClient.builder().build(),
+                new ProxiedHttpClient(Map.of(), Duration.ofSeconds(10)),
                 clock)) {
             Place place = new Place(SampleNodes.REGION, Optional.of(aws.endpoint()));
             try {

@@ -10,40 +10,42 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.utils.internal.SystemSettingUtilsTestBackdoor;
 
-/** Which proxy gets a request, with proxies on this machine. Nothing listens at the endpoints. */
+/** Which proxy gets a request, with proxies on this machine. No resolver is asked for the endpoints, whose names are too long. */
 class ProxiedHttpClientTest {
 
-    private static final String PLAIN = "http://127.0.0.2:1/";
-    private static final String SECURE = "https://127.0.0.2:1/";
+    private static final String HOST = "x".repeat(64) + ".invalid";
+    private static final String PLAIN = "http://" + HOST + ":1/";
+    private static final String SECURE = "https://" + HOST + ":1/";
 
-    @BeforeEach
-    void forgetTheEnvironment() {
-        for (String name : new String[] {"http_proxy", "https_proxy", "no_proxy"}) {
-            SystemSettingUtilsTestBackdoor.addEnvironmentVariableOverride(name, null);
-            SystemSettingUtilsTestBackdoor.addEnvironmentVariableOverride(name.toUpperCase(Locale.ROOT), null);
+    private final Map<String, String> variables = new HashMap<>();
+
+    private void variable(String name, String value) {
+        variables.put(name, value);
+    }
+
+    @Test
+    void aProxyWithoutASchemeGetsItsPasswordAndIsNamedWhenItFails() throws Exception {
+        try (OneRequest proxy = new OneRequest()) {
+            variable("HTTPS_PROXY", proxy.url().replace("http://", "user:secret@"));
+            proxy.required = "Proxy-Authorization: Basic dXNlcjpzZWNyZXQ=";
+
+            assertThatThrownBy(() -> call(SECURE)).hasMessage("no answer through the proxy 127.0.0.1");
+
+            assertThat(proxy.line()).startsWith("CONNECT ");
         }
-    }
-
-    @AfterEach
-    void restoreTheEnvironment() {
-        SystemSettingUtilsTestBackdoor.clearEnvironmentVariableOverrides();
-    }
-
-    private static void variable(String name, String value) {
-        SystemSettingUtilsTestBackdoor.addEnvironmentVariableOverride(name, value);
     }
 
     @Test
@@ -58,7 +60,7 @@ class ProxiedHttpClientTest {
             assertThatThrownBy(() -> call(SECURE)).isInstanceOf(IOException.class);
 
             assertThat(forHttp.line()).startsWith("GET " + PLAIN);
-            assertThat(forHttps.line()).startsWith("CONNECT 127.0.0.2:1 ");
+            assertThat(forHttps.line()).startsWith("CONNECT " + HOST + ":1 ");
         }
     }
 
@@ -70,7 +72,7 @@ class ProxiedHttpClientTest {
 
             assertThatThrownBy(() -> call(SECURE)).isInstanceOf(IOException.class);
 
-            assertThat(proxy.line()).startsWith("CONNECT 127.0.0.2:1 ");
+            assertThat(proxy.line()).startsWith("CONNECT " + HOST + ":1 ");
         }
     }
 
@@ -80,15 +82,15 @@ class ProxiedHttpClientTest {
         try (OneRequest proxy = new OneRequest()) {
             variable("HTTP_PROXY", proxy.url());
             variable("HTTPS_PROXY", proxy.url());
-            variable("NO_PROXY", "127.0.0.2");
+            variable("NO_PROXY", ".invalid");
 
-            assertThatThrownBy(() -> call(PLAIN)).hasMessageContaining("refused");
-            assertThatThrownBy(() -> call(SECURE)).hasMessageContaining("refused");
+            assertThatThrownBy(() -> call(PLAIN)).isInstanceOf(UnknownHostException.class);
+            assertThatThrownBy(() -> call(SECURE)).isInstanceOf(UnknownHostException.class);
         }
     }
 
-    private static void call(String url) throws IOException {
-        try (ProxiedHttpClient client = ProxiedHttpClient.create(Duration.ofSeconds(10))) {
+    private void call(String url) throws IOException {
+        try (ProxiedHttpClient client = new ProxiedHttpClient(variables, Duration.ofSeconds(10))) {
             SdkHttpRequest request = SdkHttpRequest.builder()
                     .method(SdkHttpMethod.GET)
                     .uri(URI.create(url))
@@ -104,6 +106,9 @@ class ProxiedHttpClientTest {
 
         private final ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         private final AtomicReference<String> line = new AtomicReference<>("no request");
+
+        /** A header without which it asks for a password. */
+        private volatile String required = "";
 
         OneRequest() throws IOException {
             Thread.ofVirtual().start(this::serve);
@@ -122,8 +127,18 @@ class ProxiedHttpClientTest {
             try (Socket client = socket.accept();
                     BufferedReader request = new BufferedReader(
                             new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
-                line.set(String.valueOf(request.readLine()));
-                client.getOutputStream().write(REFUSAL.getBytes(StandardCharsets.UTF_8));
+                List<String> head =
+                        request.lines().takeWhile(text -> !text.isEmpty()).toList();
+                boolean admitted = required.isEmpty() || head.stream().anyMatch(required::equalsIgnoreCase);
+                if (admitted) {
+                    line.set(head.getFirst());
+                } else {
+                    Thread.ofVirtual().start(this::serve);
+                }
+                String answer = admitted
+                        ? REFUSAL
+                        : REFUSAL.replace("502 Refused", "407 Who\r\nProxy-Authenticate: Basic realm=\"test\"");
+                client.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 line.set(e.toString());
             }

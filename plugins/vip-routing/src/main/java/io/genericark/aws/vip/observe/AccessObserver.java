@@ -129,7 +129,7 @@ public final class AccessObserver {
             for (IpPermission permission : members.isEmpty() ? List.<IpPermission>of() : group.ipPermissions()) {
                 for (PrefixListId list : permission.prefixListIds()) {
                     if (!prefixLists.containsKey(list.prefixListId())) {
-                        prefixLists.put(list.prefixListId(), TopologyMapper.blocks(reads.entries(list.prefixListId())));
+                        prefixLists.put(list.prefixListId(), reads.ec2().prefixList(list.prefixListId()));
                     }
                 }
                 inbound.add(AccessMapper.rule(permission, prefixLists));
@@ -183,11 +183,13 @@ public final class AccessObserver {
         do {
             var request = DescribeDirectConnectGatewayAssociationsRequest.builder()
                     .associatedGatewayId(tgw.value())
-                    .nextToken(token)
-                    .overrideConfiguration(bounds.read())
-                    .build();
-            DescribeDirectConnectGatewayAssociationsResponse page =
-                    call.run(() -> directConnect.apply(where).describeDirectConnectGatewayAssociations(request));
+                    .nextToken(token);
+            DescribeDirectConnectGatewayAssociationsResponse page = call.run(
+                    bounds,
+                    () -> directConnect
+                            .apply(where)
+                            .describeDirectConnectGatewayAssociations(
+                                    request.overrideConfiguration(bounds.read()).build()));
             page.directConnectGatewayAssociations()
                     .forEach(it -> AccessMapper.association(it, tgw).ifPresent(all::add));
             token = page.nextToken();

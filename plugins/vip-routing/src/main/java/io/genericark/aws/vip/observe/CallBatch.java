@@ -6,9 +6,16 @@ import io.genericark.aws.calls.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Independent calls to one place, made concurrently in one round trip. For one thread. */
 final class CallBatch {
@@ -16,57 +23,137 @@ final class CallBatch {
     /** Below EC2's burst of 100 reading calls of a kind. */
     private static final int WIDTH = 64;
 
-    private final List<Callable<@Nullable Void>> calls = new ArrayList<>();
-    private final List<String> names = new ArrayList<>();
+    private final List<Reply<?>> replies = new ArrayList<>();
 
-    /** The result of a call; available after the round trip. */
+    /** Whether the place counts as unread without the result of a call. */
+    enum Need {
+        REQUIRED,
+        OPTIONAL
+    }
+
+    /** A call, and after the round trip its result. */
     static final class Reply<R> {
-        private volatile @Nullable R value;
+        private final String name;
+        private final Need need;
+        private final FutureTask<R> task;
+        private volatile Duration time = Duration.ZERO;
+        private Optional<KitException> failure = Optional.empty();
 
-        R get() {
-            R received = value;
-            if (received == null) {
-                throw new IllegalStateException("the calls have not finished");
+        private Reply(String name, Need need, Callable<R> call) {
+            this.name = name;
+            this.need = need;
+            task = new FutureTask<>(() -> {
+                long begun = System.nanoTime();
+                R result = call.call();
+                time = Duration.ofNanos(System.nanoTime() - begun);
+                return result;
+            });
+        }
+
+        /** Empty before the round trip, and after a failure. */
+        Optional<R> find() {
+            return task.state() == Future.State.SUCCESS ? Optional.of(task.resultNow()) : Optional.empty();
+        }
+
+        Optional<KitException> failure() {
+            return failure;
+        }
+
+        boolean isSilent() {
+            return task.isCancelled();
+        }
+
+        private void await(long since, Duration atMost) throws InterruptedException {
+            try {
+                var _ = task.get(Math.max(0, since + atMost.toNanos() - System.nanoTime()), TimeUnit.NANOSECONDS);
+            } catch (ExecutionException e) {
+                failure = Optional.of(Parallel.failure(task, name));
+            } catch (TimeoutException e) {
+                if (task.cancel(true)) {
+                    failure = Optional.of(new KitException(
+                            Kind.TRANSIENT,
+                            name + " were not read",
+                            "no answer within " + atMost.toMillis() + " ms",
+                            ""));
+                } else {
+                    await(System.nanoTime(), atMost);
+                }
             }
-            return received;
         }
     }
 
-    /** Adds a call; error messages use the noun for what it reads. */
+    /** The objects that these calls have listed so far. */
+    static <T> List<T> listed(List<Reply<List<T>>> replies) {
+        return replies.stream()
+                .flatMap(reply -> reply.find().stream())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Adds a required call; error messages use the noun for what it reads. */
     <R> Reply<R> add(String name, Callable<R> call) {
-        Reply<R> reply = new Reply<>();
-        names.add(name);
-        calls.add(() -> {
-            reply.value = call.call();
-            return null;
-        });
+        return add(name, Need.REQUIRED, call);
+    }
+
+    <R> Reply<R> add(String name, Need need, Callable<R> call) {
+        Reply<R> reply = new Reply<>(name, need, call);
+        replies.add(reply);
         return reply;
+    }
+
+    boolean isEmpty() {
+        return replies.isEmpty();
     }
 
     /** Whether one more call would have to wait for one of the others. */
     boolean isFull() {
-        return calls.size() >= WIDTH;
+        return replies.size() >= WIDTH;
     }
 
     /**
-     * Makes the calls; blocks until all have finished, or for this time at most.
+     * Makes the calls, and blocks until all have finished or were given up.
      *
-     * @throws KitException of the first call that failed; TRANSIENT if one did not finish in time
+     * @param limit for the required calls
+     * @param grace how much longer than those the others may take
+     * @return the time of the slowest call that was answered
+     * @throws KitException of the first required call that failed; TRANSIENT if it did not finish in time
      */
-    void make(Duration atMost) throws KitException {
-        if (calls.isEmpty()) {
-            return;
-        }
-        List<Future<@Nullable Void>> finished = Parallel.all(atMost, Math.min(WIDTH, calls.size()), calls);
-        for (int i = 0; i < finished.size(); i++) {
-            if (finished.get(i).state() == Future.State.CANCELLED) {
-                throw new KitException(
-                        Kind.TRANSIENT,
-                        names.get(i) + " were not read",
-                        "no answer within " + atMost.toMillis() + " ms",
-                        "");
+    Duration make(Duration limit, Duration grace) throws KitException {
+        List<Reply<?>> required = of(Need.REQUIRED);
+        try (ExecutorService threads = Executors.newFixedThreadPool(
+                WIDTH, Thread.ofVirtual().name("aws-", 0).factory())) {
+            try {
+                Stream.concat(required.stream(), of(Need.OPTIONAL).stream())
+                        .forEach(reply -> threads.execute(reply.task));
+                await(required, limit);
+                if (required.stream().noneMatch(Reply::isSilent)) {
+                    await(of(Need.OPTIONAL), grace);
+                }
+            } catch (InterruptedException e) {
+                throw Parallel.cancelled("reading from AWS did not finish", e);
+            } finally {
+                threads.shutdownNow();
             }
-            var _ = Parallel.result(finished.get(i), names.get(i));
+        }
+        for (Reply<?> reply : required) {
+            if (reply.failure.isPresent()) {
+                throw reply.failure.get();
+            }
+        }
+        return replies.stream()
+                .map(reply -> reply.time)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
+
+    private List<Reply<?>> of(Need need) {
+        return replies.stream().filter(reply -> reply.need == need).toList();
+    }
+
+    private static void await(List<Reply<?>> replies, Duration atMost) throws InterruptedException {
+        long since = System.nanoTime();
+        for (Reply<?> reply : replies) {
+            reply.await(since, atMost);
         }
     }
 }

@@ -6,11 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import software.amazon.awssdk.core.pagination.sync.SdkIterable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
-import software.amazon.awssdk.services.ec2.model.PrefixListEntry;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.SearchTransitGatewayRoutesResponse;
 import software.amazon.awssdk.services.ec2.model.Subnet;
@@ -25,38 +26,42 @@ import software.amazon.awssdk.services.ec2.model.Vpc;
 record Ec2Reads(Ec2Calls ec2) {
 
     private static final int PAGE = 1000;
-    /** The longest page of route tables and of prefix list entries. */
+    /** The longest page of route tables . */
     private static final int SHORT_PAGE = 100;
 
-    /** Calls that take no longer than one call may, retries included. */
-    static Ec2Reads withinOneCall(Ec2Calls calls) {
-        return new Ec2Reads(new Ec2Calls(
-                calls.region(), calls.reader(), calls.writer(), calls.bounds().withinOneCall()));
+    /** Splits values into as many as EC2 accepts in one filter. */
+    static List<List<String>> chunks(Stream<String> values) {
+        return values.gather(Gatherers.windowFixed(200)).toList();
     }
 
-    List<Vpc> vpcs() throws KitException {
+    List<Vpc> vpcs(Collection<String> ids) throws KitException {
         return all(
                 "DescribeVpcs",
                 "the VPCs",
-                client -> client.describeVpcsPaginator(it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
+                client -> client.describeVpcsPaginator(it -> it.filters(filter("vpc-id", ids))
+                                .maxResults(PAGE)
+                                .overrideConfiguration(ec2.readLimit()))
                         .vpcs());
     }
 
-    List<Subnet> subnets() throws KitException {
+    List<Subnet> subnets(Collection<String> vpcs) throws KitException {
         return all(
                 "DescribeSubnets",
                 "the subnets",
-                client -> client.describeSubnetsPaginator(
-                                it -> it.maxResults(PAGE).overrideConfiguration(ec2.readLimit()))
+                client -> client.describeSubnetsPaginator(it -> it.filters(filter("vpc-id", vpcs))
+                                .maxResults(PAGE)
+                                .overrideConfiguration(ec2.readLimit()))
                         .subnets());
     }
 
-    List<RouteTable> routeTables() throws KitException {
+    List<RouteTable> routeTables(Map<String, List<String>> filters) throws KitException {
         return all(
                 "DescribeRouteTables",
                 "the route tables",
                 client -> client.describeRouteTablesPaginator(
-                                it -> it.maxResults(SHORT_PAGE).overrideConfiguration(ec2.readLimit()))
+                                it -> it.filters(filters.isEmpty() ? null : filters(filters))
+                                        .maxResults(SHORT_PAGE)
+                                        .overrideConfiguration(ec2.readLimit()))
                         .routeTables());
     }
 
@@ -144,20 +149,14 @@ record Ec2Reads(Ec2Calls ec2) {
                 "the routes of " + table,
                 client -> client.searchTransitGatewayRoutes(it -> it.transitGatewayRouteTableId(table)
                         .maxResults(PAGE)
-                        .filters(filters.entrySet().stream()
-                                .map(entry -> filter(entry.getKey(), entry.getValue()))
-                                .toList())
+                        .filters(filters(filters))
                         .overrideConfiguration(ec2.readLimit())));
     }
 
-    List<PrefixListEntry> entries(String prefixList) throws KitException {
-        return all(
-                "GetManagedPrefixListEntries",
-                "the entries of " + prefixList,
-                client -> client.getManagedPrefixListEntriesPaginator(it -> it.prefixListId(prefixList)
-                                .maxResults(SHORT_PAGE)
-                                .overrideConfiguration(ec2.readLimit()))
-                        .entries());
+    private static List<Filter> filters(Map<String, List<String>> filters) {
+        return filters.entrySet().stream()
+                .map(entry -> filter(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     private static Filter filter(String name, Collection<String> values) {

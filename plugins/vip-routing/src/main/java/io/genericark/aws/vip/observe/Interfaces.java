@@ -22,9 +22,6 @@ import software.amazon.awssdk.services.ec2.model.Tag;
 /** The network interfaces of one place: those of nodes and firewalls, and those that routes of the VIPs point to. For one thread. */
 final class Interfaces {
 
-    /** The most values that EC2 accepts in a filter. */
-    private static final int VALUES_AT_ONCE = 200;
-
     private final ObservationRequest request;
     private final RegionAccess where;
     private final Ec2Reads ec2;
@@ -71,7 +68,7 @@ final class Interfaces {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         Set<String> unknown = new LinkedHashSet<>(endpoints);
         all(ofRoutes).forEach(eni -> unknown.remove(eni.description()));
-        describe(batch, "description", List.copyOf(unknown), ofRoutes);
+        describe(batch, "description", unknown.stream().filter(requested::add).toList(), ofRoutes);
         requestNew(batch, targets, ofRoutes);
     }
 
@@ -85,9 +82,7 @@ final class Interfaces {
 
     private void describe(
             CallBatch batch, String filter, List<String> values, List<Reply<List<NetworkInterface>>> replies) {
-        for (int from = 0; from < values.size(); from += VALUES_AT_ONCE) {
-            replies.add(describe(batch, filter, values.subList(from, Math.min(values.size(), from + VALUES_AT_ONCE))));
-        }
+        Ec2Reads.chunks(values.stream()).forEach(some -> replies.add(describe(batch, filter, some)));
     }
 
     private Reply<List<NetworkInterface>> describe(CallBatch batch, String filter, List<String> values) {
@@ -101,6 +96,10 @@ final class Interfaces {
                         .filter(Objects::nonNull)
                         .map(CidrBlock::parse)
                         .anyMatch(block -> !block.isAddress() || request.vips().contains(block));
+    }
+
+    Stream<String> vpcsOfNodes() {
+        return all(ofNodes).map(NetworkInterface::vpcId);
     }
 
     List<Eni> enis(TopologyMapper mapper) {
@@ -123,7 +122,7 @@ final class Interfaces {
     }
 
     private static Stream<NetworkInterface> all(List<Reply<List<NetworkInterface>>> replies) {
-        return replies.stream().flatMap(reply -> reply.get().stream());
+        return CallBatch.listed(replies).stream();
     }
 
     private Optional<String> nodeOf(NetworkInterface eni) {

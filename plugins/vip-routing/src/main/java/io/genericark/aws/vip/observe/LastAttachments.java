@@ -44,32 +44,30 @@ final class LastAttachments {
     private TgwTable named(TgwTable table, List<CidrBlock> vips, TopologyIndex index) {
         return table.with(table.routes().stream()
                 .map(route -> route.origin() == Origin.STATIC && vips.stream().anyMatch(route.destination()::isOf)
-                        ? named(table, route, index)
+                        ? named(table, route, vips, index)
                         : route)
                 .toList());
     }
 
-    private TgwRoute named(TgwTable table, TgwRoute route, TopologyIndex index) {
+    private TgwRoute named(TgwTable table, TgwRoute route, List<CidrBlock> vips, TopologyIndex index) {
         RouteId id = new RouteId(table.id(), route.destination());
         if (!route.attachments().isEmpty()) {
             last.put(id, Optional.of(route.attachments().getFirst()));
             return route;
         }
-        return last.computeIfAbsent(id, _ -> deleted(table.tgw(), index))
+        return last.computeIfAbsent(id, _ -> deleted(table.tgw(), vips, index))
                 .filter(before -> index.attachment(before).stream().allMatch(it -> it.state() == Attachment.State.GONE))
                 .map(before -> new TgwRoute(route.destination(), List.of(before), route.state(), route.origin()))
                 .orElse(route);
     }
 
-    private static Optional<AttachmentId> deleted(TgwId tgw, TopologyIndex index) {
+    private static Optional<AttachmentId> deleted(TgwId tgw, List<CidrBlock> vips, TopologyIndex index) {
         return index.attachmentsOf(tgw).stream()
                 .filter(attachment -> attachment.state() == Attachment.State.GONE)
                 .filter(attachment -> switch (attachment) {
                     case Attachment.Peering _ -> true;
                     case Attachment.ToVpc to ->
-                        index.topology().enis().stream()
-                                .anyMatch(eni ->
-                                        eni.node().isPresent() && eni.vpc().equals(to.vpc()));
+                        index.hasNode(to.vpc()) || vips.stream().anyMatch(vip -> index.hadNode(to.vpc(), vip));
                     case Attachment.End _ -> false;
                 })
                 .map(Attachment::id)

@@ -1,5 +1,6 @@
 package io.genericark.aws.vip.observe;
 
+import io.genericark.api.KitException;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.KnownRoutes.VipRoute;
 import io.genericark.aws.vip.topology.Eni;
@@ -7,6 +8,7 @@ import io.genericark.aws.vip.topology.Place;
 import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.topology.Topology;
 import io.genericark.aws.vip.topology.TopologyIndex;
+import io.genericark.aws.vip.topology.UnreadPlace;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -23,9 +25,15 @@ import java.util.TreeMap;
  * @param link whether AWS can deliver to it
  * @param rights the credentials for writing the tables of each place; tables of other places cannot be written
  * @param lost the routes of the VIPs that tables no longer have
+ * @param failures the cause of each unread part
  */
 public record Observation(
-        Topology topology, Optional<Eni> own, Link link, Map<Place, RegionAccess> rights, Set<VipRoute> lost) {
+        Topology topology,
+        Optional<Eni> own,
+        Link link,
+        Map<Place, RegionAccess> rights,
+        Set<VipRoute> lost,
+        Map<UnreadPlace, KitException> failures) {
 
     /** Whether an interface is attached to an instance. */
     public enum Link {
@@ -37,16 +45,17 @@ public record Observation(
     public Observation {
         rights = Collections.unmodifiableMap(new TreeMap<>(rights));
         lost = Set.copyOf(lost);
+        failures = Map.copyOf(failures);
     }
 
     /** The same with another topology. */
     Observation with(Topology other) {
-        return new Observation(other, own, link, rights, lost);
+        return new Observation(other, own, link, rights, lost, failures);
     }
 
     /** The same, knowing that these routes were there before. */
     public Observation without(Set<VipRoute> routes) {
-        return new Observation(topology, own, link, rights, routes);
+        return new Observation(topology, own, link, rights, routes, failures);
     }
 
     /** The tables of places for which there are no credentials. */

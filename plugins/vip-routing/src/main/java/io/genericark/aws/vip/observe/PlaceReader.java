@@ -8,33 +8,41 @@ import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Route;
 import io.genericark.aws.vip.topology.RouteTable;
-import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.topology.Tgw;
 import io.genericark.aws.vip.topology.TgwTable;
 import io.genericark.aws.vip.topology.Vpc;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import software.amazon.awssdk.services.ec2.model.TransitGatewayRouteTable;
 
 /**
- * Reads one place: everything, or only what writes may have changed since an earlier read. Blocks in each round trip for no longer
- * than one call may take. Used once, by one thread.
+ * Reads what the VIPs can pass in one place: all of it, or only what writes may have changed since an earlier read. Blocks. The VPCs of this node's
+ * own place have the time of the action; whatever else is slow is given up, so that it holds up no other route. Used once, by one thread.
  */
 final class PlaceReader {
 
-    private static final Set<String> EXISTING = Set.of("available", "modifying", "pending");
+    /** How long a round trip may take at least, unless clients wait and it is the first to another region, which may be down. */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final ObservationRequest request;
     private final RegionAccess where;
     private final Ec2Reads ec2;
-    private final Duration oneCall;
+    private final Purpose purpose;
+    private final Duration timeLeft;
     private final RouteDetails details;
+    private final Vpcs vpcs;
+    private final Interfaces interfaces;
+    private Duration slowestBefore = Duration.ZERO;
+    private Duration slowest = Duration.ZERO;
 
     /** The result of reading one place. */
     sealed interface Result {}
@@ -47,11 +55,12 @@ final class PlaceReader {
     record Failed(KitException why, boolean silent) implements Result {}
 
     /**
-     * It was read completely.
+     * It was read.
      *
      * @param enis the interfaces of nodes, and those of firewalls, and those that routes of the VIPs point to
      * @param attached those of them that are attached to an instance
-     * @param unreadable tables of transit gateways with more routes than EC2 returns, and none for a VIP
+     * @param gaps why some VPCs, gateways or tables are left out
+     * @param slowest the time of the slowest call
      */
     record Contents(
             List<Vpc> vpcs,
@@ -61,13 +70,16 @@ final class PlaceReader {
             List<Tgw> tgws,
             List<Attachment> attachments,
             List<TgwTable> tgwTables,
-            List<TableId> unreadable)
+            List<KitException> gaps,
+            Duration slowest)
             implements Result {
 
         private Set<String> allTgwTables() {
-            return Stream.concat(tgwTables.stream().map(TgwTable::id), unreadable.stream())
-                    .map(TableId::value)
-                    .collect(Collectors.toSet());
+            return tgwTables.stream().map(table -> table.id().value()).collect(Collectors.toSet());
+        }
+
+        private Set<String> vpcIds() {
+            return vpcs.stream().map(vpc -> vpc.id().value()).collect(Collectors.toSet());
         }
 
         /** The interfaces that do not belong to nodes: those of firewalls, and others to which routes of the VIPs point. */
@@ -90,76 +102,83 @@ final class PlaceReader {
         }
     }
 
-    PlaceReader(ObservationRequest request, RegionAccess where, Ec2Calls calls) {
+    PlaceReader(ObservationRequest request, RegionAccess where, Ec2Calls calls, Purpose purpose, Duration timeLeft) {
         this.request = request;
         this.where = where;
-        ec2 = Ec2Reads.withinOneCall(calls);
-        oneCall = calls.bounds().attempt();
+        this.purpose = purpose;
+        this.timeLeft = timeLeft;
+        ec2 = new Ec2Reads(calls);
         details = new RouteDetails(ec2, request.vips());
+        vpcs = new Vpcs(where, ec2);
+        interfaces = new Interfaces(request, where, ec2);
     }
 
     /**
-     * Reads everything that can be listed, the routes of each transit gateway table, the interfaces to which routes of the VIPs point,
-     * and the prefix lists that routes use. Objects known from an earlier read are requested together with the lists, in one round
-     * trip. New ones take a second round trip, and tables with more than a thousand routes a third.
+     * Reads the nodes' interfaces and the gateways, then their VPCs and routes, then what those routes name. Objects known from an earlier read
+     * are requested at once, so it takes one round trip if nothing is new.
      *
      * @param before the result of an earlier read
      * @param discovered receives the regions that peerings reach, after the first round trip
      * @throws KitException why the place could not be read
      */
     Contents everything(Optional<Contents> before, Consumer<String> discovered) throws KitException {
-        CallBatch first = new CallBatch();
-        var vpcs = first.add("the VPCs in " + where, ec2::vpcs);
-        var subnets = first.add("the subnets in " + where, ec2::subnets);
-        var routeTables = first.add("the route tables in " + where, ec2::routeTables);
-        var tgws = first.add("the transit gateways in " + where, ec2::transitGateways);
-        var attachments = first.add("the attachments in " + where, ec2::attachments);
-        var vpcAttachments = first.add("the attachments of VPCs in " + where, ec2::vpcAttachments);
-        var peerings = first.add("the peerings in " + where, ec2::peerings);
-        var tgwTables = first.add("the tables of transit gateways in " + where, ec2::transitTables);
-        Interfaces interfaces = new Interfaces(request, where, ec2);
-        interfaces.request(first, before.map(Contents::foreignEnis).orElse(Set.of()));
-        details.attemptPrefixLists(first, before.map(Contents::prefixLists).orElse(Set.of()));
-        details.attemptTables(first, before.map(Contents::allTgwTables).orElse(Set.of()));
-        first.make(oneCall);
+        CallBatch batch = new CallBatch();
+        interfaces.request(batch, before.map(Contents::foreignEnis).orElse(Set.of()));
+        if (purpose == Purpose.SNAPSHOT) {
+            vpcs.searchAll(batch);
+        } else {
+            vpcs.search(batch, request.vips());
+        }
+        Gateways gateways = new Gateways(
+                batch,
+                isOwn() && purpose != Purpose.SNAPSHOT ? CallBatch.Need.OPTIONAL : CallBatch.Need.REQUIRED,
+                where,
+                ec2);
+        if (before.isPresent()) {
+            vpcs.request(batch, before.get().vpcIds());
+            attemptKnown(batch, before.get());
+        }
+        make(batch);
+        gateways.peers().forEach(side -> discovered.accept(side.region()));
 
-        peerings.get().stream()
-                .flatMap(TopologyMapper::sides)
-                .filter(side -> side.transitGatewayId() != null)
-                .forEach(side -> discovered.accept(side.region()));
-        List<TransitGatewayRouteTable> existing = tgwTables.get().stream()
-                .filter(table -> EXISTING.contains(String.valueOf(table.stateAsString())))
-                .toList();
-        List<String> ids = existing.stream()
-                .map(TransitGatewayRouteTable::transitGatewayRouteTableId)
-                .toList();
-        CallBatch second = new CallBatch();
-        details.requestTables(second, ids);
-        interfaces.requestTargets(second, routeTables.get());
-        details.requestPrefixLists(second, routeTables.get());
-        second.make(oneCall);
+        List<TgwTable> tables = gateways.tables();
+        Set<String> wanted = Stream.concat(
+                        interfaces.vpcsOfNodes(),
+                        vpcs.found().stream()
+                                .map(mapper()::routeTable)
+                                .filter(table -> TopologyAssembler.mayRoute(table, request.vips()))
+                                .map(table -> table.vpc().value()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> connected = new HashSet<>(gateways.connected(wanted));
+        // a role does not see the tag of a node in a subnet that its account has shared
+        Predicate<String> isConnected = tgw -> where.role().isPresent() || connected.contains(tgw);
+        do {
+            batch = new CallBatch();
+            requestRoutes(batch, tables);
+            withRoutes(tables)
+                    .filter(table -> table.routes().stream().anyMatch(route -> isOfVip(route.destination())))
+                    .forEach(table -> connected.add(table.tgw().value()));
+            gateways.vpcsOf(isConnected).forEach(wanted::add);
+            details.requestLists(batch, vpcs.tables(wanted));
+            vpcs.request(batch, wanted);
+            interfaces.requestTargets(batch, vpcs.tables(wanted));
+        } while (make(batch));
 
-        CallBatch third = new CallBatch();
-        details.requestLongTables(third, ids);
-        third.make(oneCall);
-
-        var routes = details.routes(ids);
-        TopologyMapper mapper = new TopologyMapper(ec2.ec2().region(), details.prefixLists(routes.values()));
-        return new Contents(
-                vpcs.get().stream().map(vpc -> mapper.vpc(vpc, subnets.get())).toList(),
-                routeTables.get().stream().map(mapper::routeTable).toList(),
-                interfaces.enis(mapper),
-                interfaces.attached(),
-                tgws.get().stream()
-                        .filter(tgw -> EXISTING.contains(String.valueOf(tgw.stateAsString())))
-                        .map(tgw -> mapper.tgw(tgw, attachments.get()))
-                        .toList(),
-                TopologyMapper.attachments(vpcAttachments.get(), peerings.get(), attachments.get()),
-                existing.stream()
-                        .flatMap(table -> Stream.ofNullable(routes.get(table.transitGatewayRouteTableId()))
-                                .map(its -> mapper.tgwTable(table, attachments.get(), its)))
-                        .toList(),
-                unreadable(ids, routes));
+        TopologyMapper mapper = mapper();
+        return completed(
+                new Contents(
+                        vpcs.vpcs(mapper).stream()
+                                .filter(vpc -> wanted.contains(vpc.id().value()))
+                                .toList(),
+                        List.of(),
+                        interfaces.enis(mapper),
+                        interfaces.attached(),
+                        gateways.tgws(mapper),
+                        gateways.attachments(),
+                        tables,
+                        gateways.failure().stream().toList(),
+                        slowest),
+                isConnected);
     }
 
     /**
@@ -170,45 +189,119 @@ final class PlaceReader {
      * @throws KitException why the place could not be read
      */
     Contents routes(Contents before) throws KitException {
-        List<String> ids =
-                before.tgwTables().stream().map(table -> table.id().value()).toList();
-        Optional<Interfaces> interfaces =
-                where.equals(request.start()) ? Optional.of(new Interfaces(request, where, ec2)) : Optional.empty();
-        CallBatch first = new CallBatch();
-        var routeTables = first.add("the route tables in " + where, ec2::routeTables);
-        interfaces.ifPresent(here -> here.request(first, before.foreignEnis()));
-        details.attemptPrefixLists(first, before.prefixLists());
-        details.requestTables(first, ids);
-        first.make(oneCall);
-
-        CallBatch second = new CallBatch();
-        interfaces.ifPresent(here -> here.requestTargets(second, routeTables.get()));
-        details.requestPrefixLists(second, routeTables.get());
-        details.requestLongTables(second, ids);
-        second.make(oneCall);
-
-        var routes = details.routes(ids);
-        TopologyMapper mapper = new TopologyMapper(ec2.ec2().region(), details.prefixLists(routes.values()));
-        return new Contents(
-                before.vpcs(),
-                routeTables.get().stream().map(mapper::routeTable).toList(),
-                interfaces.map(here -> here.enis(mapper)).orElse(before.enis()),
-                interfaces.map(Interfaces::attached).orElse(before.attached()),
-                before.tgws(),
-                before.attachments(),
-                before.tgwTables().stream()
-                        .flatMap(
-                                table -> Stream.ofNullable(routes.get(table.id().value()))
-                                        .map(its -> table.with(mapper.routes(its))))
-                        .toList(),
-                Stream.concat(before.unreadable().stream(), unreadable(ids, routes).stream())
-                        .toList());
+        CallBatch batch = new CallBatch();
+        vpcs.requestTables(batch, before.vpcIds());
+        if (isOwn()) {
+            interfaces.request(batch, before.foreignEnis());
+        }
+        attemptKnown(batch, before);
+        while (make(batch)) {
+            batch = new CallBatch();
+            requestRoutes(batch, before.tgwTables());
+            details.requestLists(batch, vpcs.tables(before.vpcIds()));
+            if (isOwn()) {
+                interfaces.requestTargets(batch, vpcs.tables(before.vpcIds()));
+            }
+        }
+        return completed(
+                new Contents(
+                        before.vpcs(),
+                        List.of(),
+                        isOwn() ? interfaces.enis(mapper()) : before.enis(),
+                        isOwn() ? interfaces.attached() : before.attached(),
+                        before.tgws(),
+                        before.attachments(),
+                        before.tgwTables(),
+                        before.gaps(),
+                        before.slowest()),
+                _ -> true);
     }
 
-    private static List<TableId> unreadable(List<String> tables, Map<String, ?> routes) {
+    private void attemptKnown(CallBatch batch, Contents before) {
+        slowestBefore = before.slowest();
+        details.attempt(batch, before.allTgwTables(), before.prefixLists());
+    }
+
+    private void requestRoutes(CallBatch batch, List<TgwTable> tables) {
+        tables.forEach(table -> details.requestRoutes(batch, table.id().value()));
+    }
+
+    /** Makes a round trip; false if nothing was left to ask. */
+    private boolean make(CallBatch batch) throws KitException {
+        if (batch.isEmpty()) {
+            return false;
+        }
+        boolean hurried = purpose == Purpose.TAKEOVER && !where.region().equals(request.home()) && slowest.isZero();
+        Duration patience = Collections.max(List.of(
+                ec2.ec2().bounds().attempt(),
+                hurried ? Duration.ZERO : PATIENCE,
+                slowestBefore.multipliedBy(2),
+                slowest.multipliedBy(2)));
+        if (isOwn() && purpose == Purpose.CHECK) {
+            patience = Collections.max(List.of(patience, timeLeft.dividedBy(3))); // to learn how slow the gateways are
+        }
+        slowest = Collections.max(List.of(slowest, batch.make(isOwn() ? timeLeft : patience, patience)));
+        return true;
+    }
+
+    /**
+     * Adds the routes. Leaves out the gateways' tables that could not be read, and the VPCs with an unreadable prefix list, which may lead to a
+     * firewall. This node's own VPC stays: there, the local route decides the path to the node.
+     */
+    private Contents completed(Contents lists, Predicate<String> isConnected) throws KitException {
+        List<KitException> gaps = new ArrayList<>(lists.gaps());
+        lists.tgwTables().stream()
+                .filter(table -> !table.associations().isEmpty()
+                        && isConnected.test(table.tgw().value()))
+                .forEach(table -> details.failure(table.id().value()).ifPresent(gaps::add));
+        TopologyMapper mapper = mapper();
+        Set<String> kept = new HashSet<>(lists.vpcIds());
+        for (var table : vpcs.tables(kept)) {
+            Optional<KitException> failure = details.listFailure(table);
+            if (failure.isEmpty()) {
+                continue;
+            }
+            gaps.add(failure.get());
+            if (lists.enis().stream()
+                    .noneMatch(eni ->
+                            eni.id().equals(request.own()) && eni.vpc().value().equals(table.vpcId()))) {
+                kept.remove(table.vpcId());
+            } else if (vpcs.tables(Set.of(table.vpcId())).stream()
+                    .noneMatch(it -> TopologyAssembler.mayRoute(mapper.routeTable(it), request.vips()))) {
+                throw failure.get(); // only that list could tell whether a VIP arrives here
+            }
+        }
+        return new Contents(
+                lists.vpcs().stream()
+                        .filter(vpc -> kept.contains(vpc.id().value()))
+                        .toList(),
+                vpcs.tables(kept).stream().map(mapper::routeTable).toList(),
+                lists.enis(),
+                lists.attached(),
+                lists.tgws(),
+                lists.attachments(),
+                withRoutes(lists.tgwTables())
+                        .filter(table -> details.failure(table.id().value()).isEmpty())
+                        .toList(),
+                gaps,
+                lists.slowest());
+    }
+
+    private Stream<TgwTable> withRoutes(List<TgwTable> tables) {
+        TopologyMapper mapper = mapper();
         return tables.stream()
-                .filter(table -> !routes.containsKey(table))
-                .map(TableId::new)
-                .toList();
+                .map(table -> mapper.withRoutes(table, details.routes(table.id().value())));
+    }
+
+    private TopologyMapper mapper() {
+        return new TopologyMapper(where.region(), details.prefixLists());
+    }
+
+    private boolean isOfVip(Destination destination) {
+        return request.vips().stream().anyMatch(destination::isOf);
+    }
+
+    private boolean isOwn() {
+        return where.equals(request.start());
     }
 }

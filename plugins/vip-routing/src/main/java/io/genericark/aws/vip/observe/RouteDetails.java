@@ -3,24 +3,23 @@ package io.genericark.aws.vip.observe;
 import io.genericark.api.KitException;
 import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.CallBatch.Reply;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.SearchTransitGatewayRoutesResponse;
 import software.amazon.awssdk.services.ec2.model.TransitGatewayRoute;
 
 /**
- * What EC2 returns for only one object at a time: the routes of a transit gateway table, and the entries of a prefix list. For one
- * thread.
+ * What EC2 returns for only one object at a time: the routes of a transit gateway table, and the entries of a prefix list. Each object may fail
+ * by itself. For one thread.
  *
  * <p>An object may be requested before it is known whether it still exists, and again once that is known. EC2 returns a thousand
  * routes of a table at once; if there are more, they are requested by type and state, and those of the VIPs by themselves. So the kit
@@ -37,109 +36,115 @@ final class RouteDetails {
     private final Map<String, List<Reply<SearchTransitGatewayRoutesResponse>>> parts = new HashMap<>();
     private final Map<String, List<Reply<SearchTransitGatewayRoutesResponse>>> ofVips = new HashMap<>();
     private final Lookup<List<CidrBlock>> prefixLists;
-    private Set<String> usedPrefixLists = Set.of();
 
     RouteDetails(Ec2Reads ec2, List<CidrBlock> vips) {
         this.ec2 = ec2;
         this.vips = vips;
         tables = new Lookup<>("the routes of ", id -> ec2.routes(id, Map.of("type", TYPES)));
-        prefixLists = new Lookup<>("the entries of ", id -> TopologyMapper.blocks(ec2.entries(id)));
+        prefixLists = new Lookup<>("the entries of ", ec2.ec2()::prefixList);
     }
 
-    /** Requests tables that may no longer exist. */
-    void attemptTables(CallBatch batch, Collection<String> ids) {
-        tables.attempt(batch, ids);
+    /** Requests what an earlier read has found. It may no longer exist. */
+    void attempt(CallBatch batch, Collection<String> tableIds, Collection<String> listIds) {
+        prefixLists.attempt(batch, listIds);
+        tables.attempt(batch, tableIds);
     }
 
-    /** Requests those of these tables that have no result yet. */
-    void requestTables(CallBatch batch, Collection<String> ids) {
-        tables.request(batch, ids);
-    }
-
-    /** Requests those of these tables again that have more routes than EC2 returns at once. */
-    void requestLongTables(CallBatch batch, Collection<String> ids) {
-        for (String id : ids) {
-            if (isCutOff(tables.get(id))) {
-                List<Reply<SearchTransitGatewayRoutesResponse>> replies = new ArrayList<>();
-                for (String type : TYPES) {
-                    for (String state : STATES) {
-                        replies.add(batch.add(
-                                "the routes of " + id,
-                                () -> ec2.routes(id, Map.of("type", List.of(type), "state", List.of(state)))));
-                    }
-                }
-                parts.put(id, replies);
-                ofVips.put(
-                        id,
-                        vips.stream()
-                                .map(vip -> batch.add(
-                                        "the route of " + vip + " in " + id, () -> ec2.routes(id, exactly(vip))))
-                                .toList());
-            }
+    /** Requests what is still missing of a gateway's table. */
+    void requestRoutes(CallBatch batch, String id) {
+        tables.request(batch, id);
+        if (tables.reply(id).find().filter(RouteDetails::isCutOff).isPresent() && !parts.containsKey(id)) {
+            parts.put(
+                    id,
+                    TYPES.stream()
+                            .flatMap(type -> STATES.stream()
+                                    .map(state ->
+                                            search(batch, id, Map.of("type", List.of(type), "state", List.of(state)))))
+                            .toList());
+            ofVips.put(
+                    id,
+                    vips.stream()
+                            .map(vip -> search(batch, id, Map.of("route-search.exact-match", List.of(vip.toString()))))
+                            .toList());
         }
+        listsWithoutEntries(id).forEach(list -> prefixLists.request(batch, list));
     }
 
-    private static Map<String, List<String>> exactly(CidrBlock vip) {
-        return Map.of("route-search.exact-match", List.of(vip.toString()));
+    private Reply<SearchTransitGatewayRoutesResponse> search(
+            CallBatch batch, String id, Map<String, List<String>> filters) {
+        return batch.add("the routes of " + id, CallBatch.Need.OPTIONAL, () -> ec2.routes(id, filters));
     }
 
-    /**
-     * The routes of these tables by table. A table that has more routes than EC2 returns is incomplete, and missing if it has no route
-     * for one of the VIPs: then it is unknown where it sends that VIP.
-     */
-    Map<String, List<TransitGatewayRoute>> routes(Collection<String> ids) {
-        Map<String, List<TransitGatewayRoute>> routes = new LinkedHashMap<>();
-        for (String id : ids) {
-            List<SearchTransitGatewayRoutesResponse> replies =
-                    parts.containsKey(id) ? all(parts, id) : List.of(tables.get(id));
-            List<SearchTransitGatewayRoutesResponse> own = all(ofVips, id);
-            if (replies.stream().noneMatch(RouteDetails::isCutOff)
-                    || own.stream().noneMatch(reply -> reply.routes().isEmpty())) {
-                routes.put(
-                        id,
-                        Stream.concat(replies.stream(), own.stream())
-                                .flatMap(reply -> reply.routes().stream())
-                                .distinct()
-                                .toList());
-            }
-        }
-        return routes;
+    /** The routes of a table that was requested, as far as they were read. */
+    List<TransitGatewayRoute> routes(String id) {
+        return replies(id)
+                .flatMap(reply -> reply.find().stream())
+                .flatMap(reply -> reply.routes().stream())
+                .distinct()
+                .toList();
     }
 
-    private static List<SearchTransitGatewayRoutesResponse> all(
-            Map<String, List<Reply<SearchTransitGatewayRoutesResponse>>> replies, String id) {
-        return replies.getOrDefault(id, List.of()).stream().map(Reply::get).toList();
+    private Stream<Reply<SearchTransitGatewayRoutesResponse>> replies(String id) {
+        return Stream.concat(
+                parts.getOrDefault(id, List.of(tables.reply(id))).stream(),
+                ofVips.getOrDefault(id, List.of()).stream());
+    }
+
+    /** EC2 does not promise to return the route of a prefix list once for each entry. */
+    private Stream<String> listsWithoutEntries(String table) {
+        return routes(table).stream()
+                .filter(route -> route.destinationCidrBlock() == null)
+                .flatMap(route -> Stream.ofNullable(route.prefixListId()));
+    }
+
+    /** Why it is unknown where a gateway's table sends a VIP. */
+    Optional<KitException> failure(String id) {
+        boolean tooLong = replies(id).flatMap(reply -> reply.find().stream()).anyMatch(RouteDetails::isCutOff)
+                && ofVips.getOrDefault(id, List.of()).stream()
+                        .flatMap(reply -> reply.find().stream())
+                        .anyMatch(reply -> reply.routes().isEmpty());
+        return tooLong
+                ? Optional.of(new KitException(
+                        KitException.Kind.DENIED,
+                        "not all routes were read",
+                        id + " has no route for a VIP, and more routes of one type and state than EC2 returns",
+                        "create a route for each VIP there"))
+                : Stream.concat(replies(id), listsWithoutEntries(id).map(prefixLists::reply))
+                        .flatMap(reply -> reply.failure().stream())
+                        .findFirst();
     }
 
     private static boolean isCutOff(SearchTransitGatewayRoutesResponse reply) {
         return Boolean.TRUE.equals(reply.additionalRoutesAvailable());
     }
 
-    /** Requests prefix lists that may no longer exist. */
-    void attemptPrefixLists(CallBatch batch, Collection<String> ids) {
-        prefixLists.attempt(batch, ids);
+    /** Requests the prefix lists that these tables of VPCs use. */
+    void requestLists(CallBatch batch, List<RouteTable> ofVpcs) {
+        ofVpcs.stream().flatMap(RouteDetails::listsOf).forEach(list -> prefixLists.request(batch, list));
     }
 
-    /** Requests the prefix lists that routes of VPCs use and that have no result yet. */
-    void requestPrefixLists(CallBatch batch, List<RouteTable> ofVpcs) {
-        usedPrefixLists = ofVpcs.stream()
-                .flatMap(table -> table.routes().stream())
-                .flatMap(route -> Stream.ofNullable(route.destinationPrefixListId()))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        prefixLists.request(batch, usedPrefixLists);
+    /** Why a list of such a table was not read. */
+    Optional<KitException> listFailure(RouteTable table) {
+        return listsOf(table)
+                .flatMap(list -> prefixLists.reply(list).failure().stream())
+                .findFirst();
+    }
+
+    private static Stream<String> listsOf(RouteTable table) {
+        return table.routes().stream().flatMap(route -> Stream.ofNullable(route.destinationPrefixListId()));
     }
 
     /** The entries by prefix list. For lists that only transit gateways use, those that appear in their routes. */
-    Map<String, List<CidrBlock>> prefixLists(Collection<List<TransitGatewayRoute>> ofGateways) {
+    Map<String, List<CidrBlock>> prefixLists() {
         Map<String, Set<CidrBlock>> inRoutes = new HashMap<>();
-        ofGateways.stream()
-                .flatMap(List::stream)
+        tables.replies.keySet().stream()
+                .flatMap(id -> routes(id).stream())
                 .filter(route -> route.prefixListId() != null && route.destinationCidrBlock() != null)
                 .forEach(route -> inRoutes.computeIfAbsent(route.prefixListId(), id -> new LinkedHashSet<>())
                         .add(CidrBlock.parse(route.destinationCidrBlock())));
         Map<String, List<CidrBlock>> entries = new HashMap<>();
         inRoutes.forEach((id, blocks) -> entries.put(id, List.copyOf(blocks)));
-        usedPrefixLists.forEach(id -> entries.put(id, prefixLists.get(id)));
+        prefixLists.replies.forEach((id, reply) -> reply.find().ifPresent(blocks -> entries.put(id, blocks)));
         return entries;
     }
 
@@ -151,7 +156,8 @@ final class RouteDetails {
     private static final class Lookup<R> {
         private final String noun;
         private final Call<R> call;
-        private final Map<String, Reply<Optional<R>>> replies = new HashMap<>();
+        private final Map<String, Reply<R>> replies = new HashMap<>();
+        private final Set<String> requested = new HashSet<>();
 
         /** Error messages use the noun, followed by the id. */
         Lookup(String noun, Call<R> call) {
@@ -159,38 +165,29 @@ final class RouteDetails {
             this.call = call;
         }
 
-        /** Requests objects if that delays nothing else. A missing one is not an error. */
+        /** Requests objects if that delays nothing else. */
         void attempt(CallBatch batch, Collection<String> ids) {
             for (String id : ids) {
                 if (!batch.isFull()) {
-                    replies.put(id, batch.add(noun + id, () -> attempt(id)));
+                    add(batch, id);
                 }
             }
         }
 
-        private Optional<R> attempt(String id) {
-            try {
-                return Optional.of(call.make(id));
-            } catch (KitException e) {
-                return Optional.empty();
+        /** Requests an object once, unless an attempt has read it or has waited for it in vain. */
+        void request(CallBatch batch, String id) {
+            Reply<R> attempt = replies.get(id);
+            if (requested.add(id) && (attempt == null || (attempt.find().isEmpty() && !attempt.isSilent()))) {
+                add(batch, id);
             }
         }
 
-        /** Requests objects that have no result yet. */
-        void request(CallBatch batch, Collection<String> ids) {
-            for (String id : ids) {
-                if (find(id).isEmpty()) {
-                    replies.put(id, batch.add(noun + id, () -> Optional.of(call.make(id))));
-                }
-            }
+        private void add(CallBatch batch, String id) {
+            replies.put(id, batch.add(noun + id, CallBatch.Need.OPTIONAL, () -> call.make(id)));
         }
 
-        private Optional<R> find(String id) {
-            return Optional.ofNullable(replies.get(id)).flatMap(Reply::get);
-        }
-
-        R get(String id) {
-            return find(id).orElseThrow();
+        Reply<R> reply(String id) {
+            return Objects.requireNonNull(replies.get(id));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
 import io.genericark.aws.calls.Role;
+import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.vip.observe.Observation.Link;
 import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;
@@ -14,7 +15,6 @@ import io.genericark.aws.vip.topology.Destination;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Place;
 import io.genericark.aws.vip.topology.RouteTable;
-import io.genericark.aws.vip.topology.TableId;
 import io.genericark.aws.vip.topology.Target;
 import io.genericark.aws.vip.topology.Tgw;
 import io.genericark.aws.vip.topology.TgwId;
@@ -24,7 +24,6 @@ import io.genericark.aws.vip.topology.UnreadPlace;
 import io.genericark.aws.vip.topology.Vpc;
 import io.genericark.aws.vip.topology.VpcId;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -83,6 +82,7 @@ final class TopologyAssembler {
 
     Observation observation() {
         Set<Place> read = rights.keySet();
+        Map<UnreadPlace, KitException> unread = unread();
         Set<TgwId> touched = gateways();
         List<Tgw> tgws = owned(Contents::tgws, Tgw::id, Tgw::place).stream()
                 .filter(tgw -> touched.contains(tgw.id()) && read.contains(tgw.place()))
@@ -91,7 +91,7 @@ final class TopologyAssembler {
         Set<TgwId> seen = tgws.stream().map(Tgw::id).collect(Collectors.toSet());
         Topology topology = new Topology(
                 List.copyOf(read),
-                unread(),
+                List.copyOf(unread.keySet()),
                 owned(Contents::vpcs, Vpc::id, Vpc::place).stream()
                         .filter(vpc -> vpcs.contains(vpc.id()))
                         .toList(),
@@ -102,7 +102,7 @@ final class TopologyAssembler {
                         .filter(it -> it.gateways().stream().anyMatch(touched::contains))
                         .toList(),
                 tgwTables.stream().filter(table -> seen.contains(table.tgw())).toList());
-        return new Observation(topology, own, link(), rights, Set.of());
+        return new Observation(topology, own, link(), rights, Set.of(), unread);
     }
 
     private Link link() {
@@ -119,25 +119,20 @@ final class TopologyAssembler {
                 .map(account -> new Place(where.region(), account));
     }
 
-    private List<UnreadPlace> unread() {
-        List<UnreadPlace> all = new ArrayList<>();
+    private Map<UnreadPlace, KitException> unread() {
+        Map<UnreadPlace, KitException> all = new LinkedHashMap<>();
         results.forEach((where, result) -> {
             Optional<String> account = place(where).map(Place::account);
             switch (result) {
-                case Failed(KitException why, var _) -> all.add(new UnreadPlace(where.region(), account, why.why()));
-                case Contents it -> {
-                    if (!it.unreadable().isEmpty()) {
-                        all.add(new UnreadPlace(where.region(), account, tooLong(it.unreadable())));
-                    }
-                }
+                case Failed(KitException why, var _) ->
+                    all.put(new UnreadPlace(where.region(), account, why.why()), why);
+                case Contents it ->
+                    it.gaps()
+                            .forEach(gap -> all.put(
+                                    new UnreadPlace(where.region(), account, gap.what() + ": " + gap.why()), gap));
             }
         });
         return all;
-    }
-
-    private static String tooLong(List<TableId> tables) {
-        return tables.stream().map(TableId::value).collect(Collectors.joining(", "))
-                + " has no route for a VIP, and more routes of one type and state than EC2 returns";
     }
 
     private static Attachment worse(Attachment one, Attachment other) {
@@ -195,18 +190,16 @@ final class TopologyAssembler {
                 .filter(it ->
                         it instanceof ToVpc to && gateways.contains(to.tgw()) && to.state() != Attachment.State.GONE)
                 .forEach(it -> all.add(((ToVpc) it).vpc()));
-        routeTables.stream()
-                .filter(table ->
-                        table.routes().stream().anyMatch(route -> isOfVip(route.destination())) || mayLeadOn(table))
-                .forEach(table -> all.add(table.vpc()));
+        routeTables.stream().filter(table -> mayRoute(table, request.vips())).forEach(table -> all.add(table.vpc()));
         return all;
     }
 
-    /** Whether a table sends a VIP to something that cannot be followed, such as Cloud WAN. */
-    private boolean mayLeadOn(RouteTable table) {
-        return request.vips().stream()
-                .flatMap(vip -> table.taken(vip).stream())
-                .anyMatch(route -> route.target() instanceof Target.Other other && !other.isExit());
+    /** Whether a table has a route for a VIP, or sends one to something that cannot be followed, such as Cloud WAN. */
+    static boolean mayRoute(RouteTable table, List<CidrBlock> vips) {
+        return table.routes().stream().anyMatch(route -> vips.stream().anyMatch(route.destination()::isOf))
+                || vips.stream()
+                        .flatMap(vip -> table.taken(vip).stream())
+                        .anyMatch(route -> route.target() instanceof Target.Other other && !other.isExit());
     }
 
     private Set<VpcId> vpcsOfNodes() {

@@ -22,11 +22,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Reads all places of a request concurrently. If the regions are given, that takes one round trip, or two if something is new since
+ * Reads all places of a request concurrently. If the regions are given, that takes one round trip, or more if something is new since
  * the last read. Otherwise the regions are discovered by following the peerings from this node's own region, with one more round
  * trip for each hop.
  *
- * <p>A place that does not respond within the time of one longest call is given up, does not delay the others, and is reported as
+ * <p>A place that does not respond in time is given up, does not delay the others, and is reported as
  * unread. Used once.
  */
 final class TopologyDiscovery {
@@ -34,6 +34,8 @@ final class TopologyDiscovery {
     private final ObservationRequest request;
     private final Function<RegionAccess, Ec2Calls> calls;
     private final Map<RegionAccess, Scope> scopes;
+    private final Purpose purpose;
+    private final Duration timeLeft;
     private final Duration longWait;
     private final Map<RegionAccess, Future<Result>> reads = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -54,7 +56,13 @@ final class TopologyDiscovery {
 
     /** Reads everything in places without a scope. */
     TopologyDiscovery(
-            ObservationRequest request, Function<RegionAccess, Ec2Calls> calls, Map<RegionAccess, Scope> scopes) {
+            ObservationRequest request,
+            Function<RegionAccess, Ec2Calls> calls,
+            Map<RegionAccess, Scope> scopes,
+            Purpose purpose,
+            Duration timeLeft) {
+        this.purpose = purpose;
+        this.timeLeft = timeLeft;
         this.request = request;
         this.calls = calls;
         this.scopes = scopes;
@@ -62,11 +70,11 @@ final class TopologyDiscovery {
     }
 
     /**
-     * Reads; blocks until all places have responded or were given up, or for this time at most.
+     * Reads; blocks until all places have responded or were given up, or until the time is up.
      *
      * @throws KitException TRANSIENT when the action was cancelled
      */
-    Map<RegionAccess, Result> read(Duration timeLeft) throws KitException {
+    Map<RegionAccess, Result> read() throws KitException {
         try (threads) {
             try {
                 request.regions().forEach(this::start);
@@ -99,10 +107,11 @@ final class TopologyDiscovery {
                 }
                 case Scope.Routes(var before) -> {
                     followPeerings(before);
-                    yield new PlaceReader(request, where, calls.apply(where)).routes(before);
+                    yield new PlaceReader(request, where, calls.apply(where), purpose, timeLeft).routes(before);
                 }
                 case Scope.Everything(var before) ->
-                    new PlaceReader(request, where, calls.apply(where)).everything(before, this::follow);
+                    new PlaceReader(request, where, calls.apply(where), purpose, timeLeft)
+                            .everything(before, this::follow);
             };
         } catch (KitException e) {
             return new Failed(e, e.kind() == Kind.TRANSIENT && System.nanoTime() - begun > longWait.toNanos());
@@ -127,7 +136,9 @@ final class TopologyDiscovery {
             for (Map.Entry<RegionAccess, Future<Result>> read :
                     Map.copyOf(reads).entrySet()) {
                 if (!results.containsKey(read.getKey())) {
-                    results.put(read.getKey(), result(read.getKey(), read.getValue(), deadline));
+                    // only the own place is worth the last of the time
+                    long reserve = read.getKey().equals(request.start()) ? 0 : timeLeft.toNanos() / 4;
+                    results.put(read.getKey(), result(read.getKey(), read.getValue(), deadline - reserve));
                 }
             }
         }

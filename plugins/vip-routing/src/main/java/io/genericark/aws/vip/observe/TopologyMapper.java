@@ -37,7 +37,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.PeeringTgwInfo;
-import software.amazon.awssdk.services.ec2.model.PrefixListEntry;
 import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 import software.amazon.awssdk.services.ec2.model.SubnetCidrBlockStateCode;
 import software.amazon.awssdk.services.ec2.model.SubnetIpv6CidrBlockAssociation;
@@ -65,10 +64,6 @@ record TopologyMapper(String region, Map<String, List<CidrBlock>> entries) {
 
     /** How the description of an endpoint's interface begins. The endpoint's id follows. */
     static final String ENDPOINT = "VPC Endpoint Interface ";
-
-    static List<CidrBlock> blocks(List<PrefixListEntry> entries) {
-        return entries.stream().map(entry -> CidrBlock.parse(entry.cidr())).toList();
-    }
 
     Place place(@Nullable String owner) {
         return new Place(region, String.valueOf(owner));
@@ -276,9 +271,8 @@ record TopologyMapper(String region, Map<String, List<CidrBlock>> entries) {
         return CARRYING.contains(known) ? State.AVAILABLE : COMING.contains(known) ? State.PENDING : State.GONE;
     }
 
-    /** A table with these routes; {@code all} are the attachments of its place. */
-    TgwTable tgwTable(
-            TransitGatewayRouteTable table, List<TransitGatewayAttachment> all, List<TransitGatewayRoute> its) {
+    /** A table without its routes; {@code all} are the attachments of its place. */
+    static TgwTable tgwTable(TransitGatewayRouteTable table, List<TransitGatewayAttachment> all) {
         String id = table.transitGatewayRouteTableId();
         List<AttachmentId> associations = all.stream()
                 .filter(it -> it.association() != null
@@ -286,17 +280,21 @@ record TopologyMapper(String region, Map<String, List<CidrBlock>> entries) {
                         && "associated".equals(it.association().stateAsString()))
                 .map(it -> new AttachmentId(it.transitGatewayAttachmentId()))
                 .toList();
+        return new TgwTable(new TableId(id), new TgwId(table.transitGatewayId()), associations, List.of(), List.of());
+    }
+
+    TgwTable withRoutes(TgwTable table, List<TransitGatewayRoute> its) {
         List<TgwRoute> routes = routes(its);
         List<AttachmentId> propagations = routes.stream()
                 .filter(route -> route.origin() == Origin.PROPAGATED)
                 .flatMap(route -> route.attachments().stream())
                 .distinct()
                 .toList();
-        return new TgwTable(new TableId(id), new TgwId(table.transitGatewayId()), associations, propagations, routes);
+        return new TgwTable(table.id(), table.tgw(), table.associations(), propagations, routes);
     }
 
     /** Combines the entries of a prefix list, which EC2 returns one by one, into one route. Skips routes that are being deleted. */
-    List<TgwRoute> routes(List<TransitGatewayRoute> routes) {
+    private List<TgwRoute> routes(List<TransitGatewayRoute> routes) {
         return routes.stream()
                 .filter(route -> route.state() != TransitGatewayRouteState.DELETING
                         && route.state() != TransitGatewayRouteState.DELETED)

@@ -7,6 +7,7 @@ import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;
 import io.genericark.aws.vip.observe.PlaceReader.Result;
 import io.genericark.aws.vip.observe.TopologyDiscovery.Scope;
+import io.genericark.aws.vip.topology.TopologyIndex;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ import java.util.function.Function;
  * each resource: they complete a partial read, and allow a full read to take fewer round trips.
  *
  * <p>A place that does not respond is skipped and reported as unread. Only the region of this node must be readable, because
- * the path to the VIP ends there; a role that is refused there affects only the tables of its account. A silent place is
+ * the path to the VIP ends there; a role that fails there affects only the tables of its account. A silent place is
  * waited for once: the same action does not ask it again, and neither does the check that confirms a restore.
  */
 public final class TopologyObserver {
@@ -55,8 +56,7 @@ public final class TopologyObserver {
     }
 
     /**
-     * Reads everything. If the regions are given, this blocks for three calls at most, and for one if nothing is new since the last
-     * read; never longer than the time left.
+     * Reads everything. Blocks, but never longer than the time left.
      *
      * @param resource the resource for which to read
      * @param action equal for all reads of one action
@@ -65,6 +65,7 @@ public final class TopologyObserver {
     public Observation everything(
             String resource,
             Object action,
+            Purpose purpose,
             ObservationRequest request,
             Function<RegionAccess, Ec2Calls> calls,
             Duration timeLeft)
@@ -74,7 +75,7 @@ public final class TopologyObserver {
         if (memory.action().equals(Optional.of(action))) {
             scopes.putAll(memory.withoutSilent());
         }
-        return observe(resource, Optional.of(action), request, calls, timeLeft, scopes);
+        return observe(resource, Optional.of(action), purpose, request, calls, timeLeft, scopes);
     }
 
     /**
@@ -96,7 +97,8 @@ public final class TopologyObserver {
                             case Contents before -> new Scope.Routes(before);
                             case Failed _ -> new Scope.Nothing(result);
                         }));
-        return observe(resource, memory(resource, request).action(), request, calls, timeLeft, scopes);
+        return observe(
+                resource, memory(resource, request).action(), Purpose.TAKEOVER, request, calls, timeLeft, scopes);
     }
 
     /**
@@ -126,7 +128,7 @@ public final class TopologyObserver {
         if (memory.action().isPresent()) {
             scopes.putAll(memory.withoutSilent());
         }
-        return observe(resource, Optional.empty(), request, calls, timeLeft, scopes);
+        return observe(resource, Optional.empty(), Purpose.CHECK, request, calls, timeLeft, scopes);
     }
 
     private Memory memory(String resource, ObservationRequest request) {
@@ -149,12 +151,13 @@ public final class TopologyObserver {
     private Observation observe(
             String resource,
             Optional<Object> action,
+            Purpose purpose,
             ObservationRequest request,
             Function<RegionAccess, Ec2Calls> calls,
             Duration timeLeft,
             Map<RegionAccess, Scope> scopes)
             throws KitException {
-        Map<RegionAccess, Result> results = new TopologyDiscovery(request, calls, scopes).read(timeLeft);
+        Map<RegionAccess, Result> results = new TopologyDiscovery(request, calls, scopes, purpose, timeLeft).read();
         memories.compute(resource, (_, before) -> {
             Map<RegionAccess, Integer> ages = new HashMap<>();
             results.keySet()
@@ -165,13 +168,25 @@ public final class TopologyObserver {
                                     : 0));
             return new Memory(request, results, ages, action);
         });
-        for (RegionAccess where : request.in(request.home())) {
-            if (results.get(where) instanceof Failed(KitException why, var _)
-                    && (where.equals(request.start()) || why.kind() != Kind.DENIED)) {
-                throw why;
-            }
+        if (results.get(request.start()) instanceof Failed failed) {
+            throw failed.why();
         }
         Observation seen = new TopologyAssembler(request, results).observation();
+        Optional<KitException> ofOwnVpc = failureOfOwnVpc(seen);
+        if (ofOwnVpc.isPresent()) {
+            throw ofOwnVpc.get();
+        }
         return seen.with(attachments.named(seen.topology(), request.vips()));
+    }
+
+    /** A node in a shared subnet can write nothing without the role of the VPC's owner, so a failure of that role that may pass is waited for. */
+    private static Optional<KitException> failureOfOwnVpc(Observation seen) {
+        TopologyIndex index = new TopologyIndex(seen.topology());
+        return seen.own()
+                .flatMap(own -> index.vpc(own.vpc()))
+                .filter(vpc -> !seen.rights().containsKey(vpc.place()))
+                .flatMap(vpc -> index.unread(vpc.place()))
+                .map(seen.failures()::get)
+                .filter(why -> why.kind() != Kind.DENIED);
     }
 }

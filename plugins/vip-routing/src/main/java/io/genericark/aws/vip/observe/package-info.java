@@ -9,7 +9,7 @@
  *       {@link io.genericark.aws.vip.observe.RegionAccess}. {@link io.genericark.aws.vip.observe.Observation}: the result.
  *   <li>{@code TopologyDiscovery}: reads all places concurrently. {@code TopologyAssembler}: combines the results.
  *       {@code LastAttachments}: completes routes whose attachment was deleted.
- *   <li>{@code PlaceReader}: reads one place, with {@code Interfaces} and {@code RouteDetails}, in few round trips of many calls
+ *   <li>{@code PlaceReader}: reads one place, with {@code Interfaces}, {@code Gateways}, {@code Vpcs} and {@code RouteDetails}, in few round trips of many calls
  *       each, the {@code CallBatch}es.
  *   <li>{@code Ec2Reads}: the calls. {@code TopologyMapper}: converts their replies to values of the topology.
  *   <li>{@link io.genericark.aws.vip.observe.AccessObserver} and {@code AccessMapper}: the same for the access rules, which only walks need.

@@ -38,7 +38,11 @@ public record Plan(List<VipChange> changes, List<PlanFinding> findings) {
     public static Plan of(PlanRequest wanted, Topology topology) {
         TopologyIndex index = new TopologyIndex(topology);
         List<PlanFinding> findings = new ArrayList<>();
-        topology.unread().forEach(unread -> findings.add(unread(unread)));
+        topology.unread()
+                .forEach(unread -> findings.add(unread(
+                        unread,
+                        topology,
+                        "nothing if it does not respond; if it refuses, check the permissions and the trust policy")));
         Optional<Eni> owner = index.eni(wanted.owner());
         if (owner.isEmpty()) {
             findings.add(unseen(wanted));
@@ -78,12 +82,21 @@ public record Plan(List<VipChange> changes, List<PlanFinding> findings) {
         return changes.isEmpty() && findings.stream().noneMatch(PlanFinding::isObstacle);
     }
 
-    private static PlanFinding unread(UnreadPlace unread) {
-        return PlanFinding.of(
-                Kind.UNREAD,
-                unread + " could not be read",
-                unread.reason(),
-                "nothing; its tables are read again when it responds");
+    /** The finding about a place that was not read, or not completely. */
+    public static PlanFinding unread(UnreadPlace unread, Topology topology, String next) {
+        String part = topology.read().stream().anyMatch(unread::is) ? "a part of " : "";
+        return PlanFinding.of(Kind.UNREAD, part + unread + " could not be read", unread.reason(), next);
+    }
+
+    /** The routes that are right already, but that a move to another node would change. */
+    public static List<VipChange> rewrites(PlanRequest wanted, Topology topology) {
+        TopologyIndex index = new TopologyIndex(topology);
+        return index.eni(wanted.owner()).stream()
+                .flatMap(owner -> wanted.vips().stream()
+                        .filter(vip -> within(vip, owner, index).isEmpty())
+                        .flatMap(vip ->
+                                VipPlan.of(wanted.scope(), index, owner, vip).rewrites()))
+                .toList();
     }
 
     private static PlanFinding unseen(PlanRequest wanted) {

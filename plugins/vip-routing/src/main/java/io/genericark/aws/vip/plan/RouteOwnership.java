@@ -1,6 +1,7 @@
 package io.genericark.aws.vip.plan;
 
 import io.genericark.aws.network.CidrBlock;
+import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.plan.PlanFinding.Kind;
 import io.genericark.aws.vip.topology.Attachment;
 import io.genericark.aws.vip.topology.Destination;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
  *
  * <p>A route belongs to this cluster if this kit could have written it for some node: to a node's interface, to a transit
  * gateway, to a peering, to the attachment of a VPC with a node in it, to a firewall on the path to a node's own address; or if its
- * target no longer exists. All other routes are foreign.
+ * target no longer exists. All other routes are foreign. A node whose interface was deleted still counts while its VPC routes the
+ * VIP to that interface.
  */
 final class RouteOwnership {
 
@@ -33,10 +35,41 @@ final class RouteOwnership {
     private final CidrBlock vip;
     private final Firewalls firewalls;
 
+    private final List<Eni> deletedNodes;
+
     RouteOwnership(TopologyIndex index, CidrBlock vip) {
+        this(index, vip, deletedNodes(index, vip));
+    }
+
+    private RouteOwnership(TopologyIndex index, CidrBlock vip, List<Eni> deletedNodes) {
+        this.deletedNodes = deletedNodes;
         this.index = index;
         this.vip = vip;
         firewalls = new Firewalls(index);
+    }
+
+    /** Stand-ins for deleted nodes, one in each subnet where they may have been. In an inspection VPC, a deleted interface was a firewall's. */
+    private static List<Eni> deletedNodes(TopologyIndex index, CidrBlock vip) {
+        Firewalls firewalls = new Firewalls(index);
+        return index.topology().vpcs().stream()
+                .filter(vpc -> index.hadNode(vpc.id(), vip)
+                        && index.attachmentsOf(vpc.id()).stream().noneMatch(firewalls::isTransit))
+                .flatMap(vpc -> vpc.subnets().stream()
+                        .map(subnet -> new Eni(
+                                new EniId("eni-deleted"),
+                                vpc.place(),
+                                vpc.id(),
+                                subnet.id(),
+                                Eni.SourceDestCheck.OFF,
+                                Optional.of(Eni.UNNAMED),
+                                Optional.empty(),
+                                Optional.empty())))
+                .toList();
+    }
+
+    /** Whether a table's route belongs to this cluster only because of a deleted node. */
+    boolean dependsOnDeletedNode(TableId table) {
+        return !deletedNodes.isEmpty() && !of(table).equals(new RouteOwnership(index, vip, List.of()).of(table));
     }
 
     ExistingRoute of(TableId table) {
@@ -116,14 +149,19 @@ final class RouteOwnership {
 
     /**
      * A VPC that was not read may have the former owner, unless it gets the packets of other networks, too. That needs evidence: its
-     * place does not respond, or its own table sends the VIP back to it, so that it cannot pass packets on.
+     * whole place does not respond, or its own table sends the VIP back to it, so that it cannot pass packets on.
      */
     private boolean mayHaveNode(Attachment.ToVpc to) {
-        if (index.vpc(to.vpc()).isPresent()) {
-            return index.hasNode(to.vpc());
+        if (index.hasNode(to.vpc())) {
+            return true;
         }
+        if (index.vpc(to.vpc()).isPresent()) {
+            return deletedNodes.stream().anyMatch(node -> node.vpc().equals(to.vpc()));
+        }
+
         String region = index.tgw(to.tgw()).map(tgw -> tgw.place().region()).orElse("");
         boolean silent = index.topology().unread().stream()
+                .filter(unread -> index.topology().read().stream().noneMatch(unread::is))
                 .anyMatch(unread -> to.account()
                         .map(account -> unread.is(new Place(region, account)))
                         .orElse(unread.region().equals(region)));
@@ -135,7 +173,7 @@ final class RouteOwnership {
 
     /** Whether a table sends a node's own address to this target, or addresses of a place that does not respond and may have a node. */
     private boolean leadsToNode(TableId table, NextHop target) {
-        List<Eni> nodes = index.topology().enis().stream()
+        List<Eni> nodes = Stream.concat(index.topology().enis().stream(), deletedNodes.stream())
                 .filter(eni -> eni.node().isPresent())
                 .toList();
         return nodes.stream().anyMatch(node -> {

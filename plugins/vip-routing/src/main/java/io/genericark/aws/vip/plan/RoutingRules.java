@@ -28,6 +28,9 @@ final class RoutingRules {
     private final boolean inspected;
     private final boolean flat;
 
+    /** A new route could admit a network whose isolation was not read. */
+    private final boolean hasUnreadSegments;
+
     RoutingRules(TopologyIndex index, Eni owner, CidrBlock vip, Scope scope) {
         this.index = index;
         this.owner = owner;
@@ -38,6 +41,10 @@ final class RoutingRules {
         isolation = new Isolation(index, owner, vip, scope.include());
         inspected = firewalls.areCentral();
         flat = firewalls.isFlat();
+        hasUnreadSegments = !flat
+                && index.topology().unread().stream()
+                        .anyMatch(unread -> index.topology().tgws().stream()
+                                .anyMatch(tgw -> tgw.place().region().equals(unread.region())));
         index.tables()
                 .forEach(designed::of); // in one order, so that the paths within a loop do not depend on who asks first
     }
@@ -84,14 +91,23 @@ final class RoutingRules {
     /** Whether a table without a route for the VIP may get one. */
     boolean mayCreate(TableId id) {
         Path path = designed(id);
-        if (isNamed(id) || index.isTableOf(id, owner.vpc())) {
+        if (isNamed(id)) {
             return true;
         }
-        if (firewalls.guards(id, vip) || sendsVipToEgress(id) || servesOnlyEgress(id)) {
+        if (index.isTableOf(id, owner.vpc())) {
+            return !mayGuardByUnreadList(id);
+        }
+        if (hasUnreadSegments || firewalls.guards(id, vip) || sendsVipToEgress(id) || servesOnlyEgress(id)) {
             return false;
         }
         return path.end() == End.ARRIVES
                 || (flat && path.end() != End.BLACKHOLE && path.firewalls().isEmpty());
+    }
+
+    private boolean mayGuardByUnreadList(TableId id) {
+        return index.routeTable(id).filter(table -> index.unread(table.place()).isPresent()).stream()
+                .flatMap(table -> table.routes().stream())
+                .anyMatch(route -> route.destination().blocks().isEmpty() && firewalls.isTargetOf(route));
     }
 
     private boolean sendsVipToEgress(TableId id) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The plan for one VIP. Pure. */
 final class VipPlan {
@@ -55,11 +56,41 @@ final class VipPlan {
         choices = found;
         Set<TableId> changed = new LinkedHashSet<>();
         choices.forEach((table, choice) -> change(table, choice).ifPresent(nextHop -> changed.add(table)));
+        // the routes to a deleted node go last: without them, the next plan would take the others for foreign
+        List<TableId> inherited =
+                changed.stream().filter(all::dependsOnDeletedNode).toList();
+        int last = choices.values().stream().mapToInt(RouteChoice::stage).max().orElse(0) + 1;
         choices.forEach((table, choice) -> {
             if (changed.contains(table)) {
-                changes.add(change(table, choice, changed));
+                Set<TableId> after = new LinkedHashSet<>();
+                addOnwards(choice, changed, after);
+                boolean isEvidence = index.routesToDeletedNode(table, vip)
+                        && !index.isTableOf(table, owner.vpc())
+                        && choices.values().stream()
+                                .noneMatch(other -> other.next().contains(table));
+                if (isEvidence
+                        && index.mayLackTables()
+                        && !index.hasNode(index.routeTable(table).orElseThrow().vpc())) {
+                    return; // an unread table may need it, too
+                }
+                int stage = isEvidence && after.addAll(inherited) ? last : choice.stage();
+                changes.add(change(table, choice, stage, after));
             }
         });
+    }
+
+    /** While all nodes are in one VPC, a move changes only its tables. Other VPCs keep their gateway. */
+    Stream<VipChange> rewrites() {
+        boolean apart = !index.topology().unread().isEmpty()
+                || index.topology().enis().stream()
+                        .anyMatch(eni -> eni.node().isPresent() && !eni.vpc().equals(owner.vpc()));
+        return choices.entrySet().stream()
+                .filter(it -> it.getValue().basis() == RouteChoice.Basis.CHOSEN
+                        && change(it.getKey(), it.getValue()).isEmpty())
+                .filter(it -> index.routeTable(it.getKey())
+                        .map(table -> index.hasNode(table.vpc()))
+                        .orElse(apart))
+                .map(it -> change(it.getKey(), it.getValue(), it.getValue().stage(), Set.of()));
     }
 
     /** Adds the tables whose new route would also serve a table that has only a wider route, and no such path to the node's own address. */
@@ -105,8 +136,7 @@ final class VipPlan {
     }
 
     private static ExistingRoute toInterfaceOnly(ExistingRoute route) {
-        return route instanceof ExistingRoute.Ours ours
-                        && !(ours.nextHop() instanceof NextHop.ToEni && ours.destination() instanceof Destination.Block)
+        return route instanceof ExistingRoute.Ours ours && !(ours.nextHop() instanceof NextHop.ToEni)
                 ? new ExistingRoute.Kept(
                         PlanFinding.Kind.FOREIGN, "sends " + ours.destination() + " to " + ours.shown())
                 : route;
@@ -209,12 +239,11 @@ final class VipPlan {
         return open ? Optional.of(nextHop) : Optional.empty();
     }
 
-    private RouteChange change(TableId table, RouteChoice choice, Set<TableId> changed) {
+    private RouteChange change(TableId table, RouteChoice choice, int stage, Set<TableId> onwards) {
         NextHop to = choice.nextHops().getFirst();
         Optional<ExistingRoute.Ours> ours = ours(table);
         Place place = placeOf(table);
-        Set<TableId> onwards = new LinkedHashSet<>();
-        addOnwards(choice, changed, onwards);
+
         boolean here = isAtHome(place) && onwards.stream().allMatch(next -> isAtHome(placeOf(next)));
         return new RouteChange(
                 place,
@@ -222,12 +251,14 @@ final class VipPlan {
                 destination(table),
                 ours.map(ExistingRoute.Ours::shown),
                 to,
-                choice.stage(),
+                stage,
                 here ? Necessity.NEEDED : Necessity.DEFERRABLE,
                 onwards.stream()
                         .map(next -> RouteChange.target(placeOf(next), next, destination(next)))
                         .toList(),
-                new ChangeReason(index, owner).of(table, vip, ours.map(ExistingRoute.Ours::shown), choice));
+                change(table, choice).isEmpty()
+                        ? VipChange.REWRITE
+                        : new ChangeReason(index, owner).of(table, vip, ours.map(ExistingRoute.Ours::shown), choice));
     }
 
     /** The changed tables that packets reach next, skipping tables that are correct already. */

@@ -139,9 +139,9 @@ public final class Firewalls {
                 : Optional.empty();
     }
 
-    /** Whether any transit gateway sends packets to a firewall. */
+    /** Whether any transit gateway sends packets to a firewall, or may by a table that was not read. */
     public boolean areCentral() {
-        return index.topology().attachments().stream().anyMatch(this::areBehind);
+        return index.mayLackTables() || index.topology().attachments().stream().anyMatch(this::areBehind);
     }
 
     /** Whether nothing separates the networks: no central firewall, and one table in use on each gateway. */

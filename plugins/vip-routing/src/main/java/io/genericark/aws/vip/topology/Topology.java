@@ -10,13 +10,13 @@ import java.util.List;
  * transit gateway's table with more routes than EC2 returns may lack some, but never those of the VIPs.
  * All existing interfaces to which routes of a VIP point are included, and so are the interfaces of all nodes, with the node's name:
  * a route to an interface that belongs to no node is never changed. All existing attachments to which routes point are included.
- * A place that could not be read completely is left out as a whole and listed as unread.
+ * What could not be read is left out as a whole: a place, its gateways, a table of one, or a VPC. Its place is listed as unread.
  *
  * <p>Objects of an {@linkplain #unread unread place} are missing here. A peering, or an attachment to a VPC of another account, is
  * known from the side that was read.
  *
- * @param read the regions and accounts that were read completely
- * @param unread those that could not be read
+ * @param read the regions and accounts that were read
+ * @param unread those that could not be read, or not completely
  */
 public record Topology(
         List<Place> read,

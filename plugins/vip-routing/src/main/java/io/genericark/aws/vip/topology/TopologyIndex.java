@@ -192,6 +192,34 @@ public final class TopologyIndex {
                 .anyMatch(eni -> eni.node().isPresent() && eni.vpc().equals(vpc));
     }
 
+    /** Whether a node was in a VPC until its interface was deleted, as it is when its instance is terminated. */
+    public boolean hadNode(VpcId vpc, CidrBlock vip) {
+        return tablesOf(vpc).stream().anyMatch(table -> routesToDeletedNode(table.id(), vip));
+    }
+
+    /** Whether a table has the VIP's own route to an interface that no longer exists. */
+    public boolean routesToDeletedNode(TableId id, CidrBlock vip) {
+        return routeTable(id).stream()
+                .flatMap(table -> table.routes().stream())
+                .anyMatch(route -> route.destination().blocks().equals(List.of(vip))
+                        && route.state() == RouteState.BLACKHOLE
+                        && route.target() instanceof Target.Eni(var eni)
+                        && eni(eni).isEmpty());
+    }
+
+    /** Whether an attachment of a gateway may be associated with a table that could not be read. */
+    public boolean mayLackTables(TgwId id) {
+        return tgw(id).flatMap(it -> unread(it.place())).isPresent()
+                && attachmentsOf(id).stream()
+                        .anyMatch(it -> it.state() == Attachment.State.AVAILABLE
+                                && association(id, it.id()).isEmpty());
+    }
+
+    /** Whether that is so for any gateway. */
+    public boolean mayLackTables() {
+        return tgws.keySet().stream().anyMatch(this::mayLackTables);
+    }
+
     /** An interface's own address in the family of a VIP, or else its subnet's block of that family. */
     public Optional<CidrBlock> addressOf(Eni eni, CidrBlock vip) {
         return Stream.concat(

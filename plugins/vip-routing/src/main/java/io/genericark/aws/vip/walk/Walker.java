@@ -248,6 +248,13 @@ final class Walker {
     }
 
     private Ended unassociated(TgwId tgw, AttachmentId by, Trail trail) {
+        if (index.mayLackTables(tgw)) {
+            return end(
+                    trail,
+                    Kind.UNKNOWN,
+                    "the table of " + by + " was not found"
+                            + unread(index.tgw(tgw).orElseThrow().place()));
+        }
         return index.hasPolicyTable(tgw, by)
                 ? end(
                         trail,
