@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * How long the kit {@code cross-region-tgw} needs to lead a VIP to another region, on aws-sim: in round trips where the other regions
- * are far away, and beside the time that EC2's quotas cost at least where there are many route tables. Prints Markdown, the machine's
+ * are far away, and beside the time that EC2's quotas cost at least where there are many route tables; and in an account with
+ * many unrelated ones. Prints Markdown, the machine's
  * load with it; the exit code is 1 where it takes longer than wanted. Run by {@code testbed/benchmarks/cross-region}.
  *
  * <p>One kit-host acts again and again. Its first takeovers, while the JVM has not met that code often, are told by the slowest of them
@@ -39,6 +41,7 @@ public final class CrossRegionTakeovers {
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
     private static final double WANTED_ROUND_TRIPS = 5;
     private static final double WANTED_RATIO = 1.3;
+    private static final double WANTED_IN_LARGE_ACCOUNT = 1.5;
     private static final int BUCKET = 50;
     private static final double REFILLED_PER_SECOND = 5;
     private static final long UNTIL_FULL_MILLIS = 11_000;
@@ -72,13 +75,36 @@ public final class CrossRegionTakeovers {
         System.out.println(
                 "| takeover | route tables | writes | s | relative to the minimum | limit | first restore, s | load |");
         System.out.println("|---|---|---|---|---|---|---|---|");
+        boolean large = takeovers.largeAccount();
         boolean far = takeovers.farAway();
         boolean many = true;
         for (Tables tables : SIZES) {
             many &= takeovers.manyTables(tables);
         }
-        System.out.printf("%n%s%n", far && many ? "ok: not longer than wanted" : "TOO SLOW");
-        System.exit(far && many ? 0 : 1);
+        System.out.printf("%n%s%n", large && far && many ? "ok: not longer than wanted" : "TOO SLOW");
+        System.exit(large && far && many ? 0 : 1);
+    }
+
+    private boolean largeAccount() throws IOException, TrialHost.Lost, InterruptedException {
+        AwsWorld world = new AwsWorld();
+        PeeredRegions regions = new PeeredRegions(world, names(3), List.of(ELSEWHERE, HERE), Tables.FEWEST);
+        try (AwsSim sim = AwsSim.start(world)) {
+            sim.faults().add(Fault.on(Fault.ANY, Fault.ANY).slowLists(Duration.ofMillis(3)));
+            Taken empty = measure(sim, regions, "empty", WARMING_FAR, 0);
+            for (int i = 0; i < 10; i++) {
+                var unrelated = world.region(regions.regionOf(HERE)).vpc("172.16.0.0/16");
+                IntStream.range(1, 100).forEach(_ -> unrelated.routeTable());
+            }
+            Taken taken = measure(sim, regions, "large", WARMING_FAR, 0);
+            double ratio = taken.warm().millis(0.5) / empty.warm().millis(0.5);
+            row(
+                    "1,000 unrelated tables, 3 ms for each listed object",
+                    regions,
+                    taken,
+                    String.format(Locale.ROOT, "%.2f of an empty account", ratio),
+                    String.format(Locale.ROOT, "%.1f", WANTED_IN_LARGE_ACCOUNT));
+            return ratio <= WANTED_IN_LARGE_ACCOUNT;
+        }
     }
 
     private boolean farAway() throws IOException, TrialHost.Lost, InterruptedException {

@@ -52,6 +52,7 @@ final class CentralInspection implements Scenario {
     }
 
     private static void requireInspected(DemoCluster cluster, NodeId owner) {
+        Everywhere.awaitNoWarning(cluster, owner);
         Takeover.requireAllLeadTo(cluster, owner);
         var network = cluster.aws().inspected();
         for (var region : InspectedRegions.NAMES) {

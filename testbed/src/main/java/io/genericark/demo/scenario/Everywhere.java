@@ -16,10 +16,11 @@ final class Everywhere {
 
     private Everywhere() {}
 
-    /** All route tables lead to this node, and the clients of each region reach it. */
+    /** All route tables lead to this node, and the clients of each region reach it. On a busy machine, a region may follow after a check. */
     static void requireAllLeadTo(DemoCluster cluster, NodeId owner) {
-        requireAstray(cluster, owner, List.of());
         var regions = cluster.aws().regions();
+        Waiting.until(
+                "all route tables lead to " + owner, () -> regions.astray(owner).isEmpty());
         for (var region : regions.names()) {
             var reached = regions.reachedFrom(region);
             if (!reached.equals(Optional.of(owner))) {

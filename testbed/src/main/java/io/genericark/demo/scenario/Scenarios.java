@@ -44,7 +44,8 @@ public final class Scenarios {
             new CrossRegion(),
             new CentralInspection(),
             new RegionDown(),
-            new OwnerDiesMidway());
+            new OwnerDiesMidway(),
+            new TerminateOwner());
 
     private Scenarios() {}
 
