@@ -90,6 +90,7 @@ public final class CrossRegionTakeovers {
         PeeredRegions regions = new PeeredRegions(world, names(3), List.of(ELSEWHERE, HERE), Tables.FEWEST);
         try (AwsSim sim = AwsSim.start(world)) {
             sim.faults().add(Fault.on(Fault.ANY, Fault.ANY).slowLists(Duration.ofMillis(3)));
+            var _ = measure(sim, regions, "cold", 2 * WARMING_FAR, 0); // warms up aws-sim
             Taken empty = measure(sim, regions, "empty", WARMING_FAR, 0);
             for (int i = 0; i < 10; i++) {
                 var unrelated = world.region(regions.regionOf(HERE)).vpc("172.16.0.0/16");
