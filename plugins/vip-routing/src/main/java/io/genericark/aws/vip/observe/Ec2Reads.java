@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.ec2.model.Vpc;
 record Ec2Reads(Ec2Calls ec2) {
 
     private static final int PAGE = 1000;
-    /** The longest page of route tables . */
+    /** The longest page of route tables. */
     private static final int SHORT_PAGE = 100;
 
     /** Splits values into as many as EC2 accepts in one filter. */
