@@ -6,7 +6,7 @@
 
   <groupId>io.genericark</groupId>
   <artifactId>generic-ark</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Generic ARK runtime</name>
   <description>High-availability cluster runtime for stateful services on AWS and on plain machines.</description>
@@ -42,7 +42,7 @@
   <properties>
     <java.release>25</java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T19:19:07Z</project.build.outputTimestamp>
 
     <angus.version>2.0.5</angus.version>
     <archunit.version>1.5.0</archunit.version>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.genericark</groupId>
     <artifactId>generic-ark</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>packages</artifactId>
   <packaging>pom</packaging>
@@ -15,7 +15,7 @@
 
   <properties>
     <!-- of every file in the packages: class-data archives fit only jars with the time that they were made with -->
-    <project.build.outputTimestamp>${maven.build.timestamp}</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T19:19:07Z</project.build.outputTimestamp>
     <ark.packages>${maven.multiModuleProjectDirectory}/build/packages</ark.packages>
   </properties>
 

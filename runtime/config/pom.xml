@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.genericark</groupId>
     <artifactId>runtime</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0</version>
   </parent>
   <artifactId>runtime-config</artifactId>
   <name>runtime/config</name>

@@ -21,7 +21,8 @@ class KitPluginsTest {
     @CsvSource({
         ">=0.1.0 & <0.2.0, RESOLVED",
         ">=0.2.0 & <0.3.0, RESOLVED",
-        ">=0.3.0 & <1.0.0, RESOLVED",
+        ">=0.3.0 & <0.4.0, RESOLVED",
+        ">=0.4.0 & <1.0.0, RESOLVED",
         "0.0.1, RESOLVED",
         "*, RESOLVED",
         "<0.1.0, DISABLED",
