@@ -1,5 +1,7 @@
 package io.genericark.testbed;
 
+import java.nio.file.Files;
+import java.util.Optional;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +30,17 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
 
     private static final String THIRD_NODE = "## A third node instead of a store";
 
-    private final List<String> nodes;
+    /** Makes this package with a lower version, and another name for a jar. */
+    private static final String MAKE_PREVIOUS = """
+            cd /previous
+            dpkg-deb --raw-extract /packages/generic-ark_*_amd64.deb files
+            sed -i 's/^Version: .*/Version: 0.0.1/' files/DEBIAN/control
+            mv files/opt/ark/plugins/ip-address-*.jar files/opt/ark/plugins/ip-address-0.0.1.jar
+            dpkg-deb -Znone --build files previous.deb
+            rm -r files
+            """;
+
+private final List<String> nodes;
     private @Nullable Machines machines;
     private @Nullable MachineClient client;
 
@@ -50,7 +62,14 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
         machines.on(nodes.toArray(String[]::new));
     }
 
-    private String address(String node) {
+    /** Boots, and installs a package to upgrade from: the released one, or else one made of this build. */
+void bootWithPrevious(Path directory, Optional<Path> released) throws IOException, InterruptedException, ExecutionException {
+boot("--bind=" + directory + ":/previous");
+if (released.isPresent()) { Files.copy(released.get(), directory.resolve("previous.deb")); } else { on("node-a", MAKE_PREVIOUS); }
+onAll("apt-get install -y /previous/previous.deb");
+}
+
+private String address(String node) {
         return "10.0.0." + (11 + nodes.indexOf(node));
     }
 
@@ -104,7 +123,10 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
                         .commands());
     }
 
-    void watch(Duration interval, Path output) throws IOException {
+    /** The process of the page on this node. */
+String servicePid(String node) throws IOException, InterruptedException { return on(node, "cat /tmp/hello." + node + ".web/pid"); }
+
+void watch(Duration interval, Path output) throws IOException {
         client = new MachineClient(machines(), nodes.stream().map(this::address).toList(), interval, output);
     }
 

@@ -1,5 +1,6 @@
 package io.genericark.testbed;
 
+import java.util.Optional;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,32 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceIT {
-    /** Unless ARK_PREVIOUS_DEB names a real one: this package with a lower version, and another name for a jar. */
-    private static final String MAKE_PREVIOUS = """
-            cd /previous
-            dpkg-deb --raw-extract /packages/generic-ark_*_amd64.deb files
-            sed -i 's/^Version: .*/Version: 0.0.1/' files/DEBIAN/control
-            mv files/opt/ark/plugins/ip-address-*.jar files/opt/ark/plugins/ip-address-0.0.1.jar
-            dpkg-deb -Znone --build files previous.deb
-            rm -r files
-            """;
+    
 
     @RegisterExtension
     private final InstalledCluster cluster = new InstalledCluster(InstalledCluster.THREE);
 
     @BeforeAll
     void installThePreviousPackage(@TempDir Path directory) throws Exception {
-        cluster.boot("--bind=" + directory + ":/previous");
-        var previous = System.getenv("ARK_PREVIOUS_DEB");
-        if (previous == null) {
-            cluster.on("node-a", MAKE_PREVIOUS);
-        } else {
-            Files.copy(Path.of(previous), directory.resolve("previous.deb"));
-        }
-        cluster.onAll("apt-get install -y /previous/previous.deb");
-        if (previous == null) {
-            assertThat(cluster.machines().run("node-a", "ark status").text()).contains("Next: ark init");
-        }
+        cluster.bootWithPrevious(directory, Optional.empty());
+assertThat(cluster.machines().run("node-a", "ark status").text()).contains("Next: ark init");
         cluster.on("node-a", InstalledCluster.commandsForThreeNodes());
         cluster.serve();
         cluster.watch(Duration.ofMillis(50), directory.resolve("answers"));
@@ -169,7 +153,7 @@ class ServiceIT {
 
     @Test
     void aKilledServiceFailsOverBecauseItsKitHasNoRecover() throws Exception {
-        assertMoves("kill -9 of the service", owner -> cluster.on(owner, "kill -9 " + service(owner)));
+        assertMoves("kill -9 of the service", owner -> cluster.on(owner, "kill -9 " + cluster.servicePid(owner)));
         cluster.on("node-c", "ark resource clear web");
     }
 
@@ -245,10 +229,10 @@ class ServiceIT {
     /** The same process serves afterwards, and is protected. */
     private void assertUninterrupted(String what, InstalledCluster.Disturbance disturbance) throws Exception {
         var served = cluster.observe(what, owner -> {
-            var before = service(owner);
+            var before = cluster.servicePid(owner);
             disturbance.on(owner);
             awaitHealth();
-            assertThat(service(owner)).isEqualTo(before);
+            assertThat(cluster.servicePid(owner)).isEqualTo(before);
         });
         assertThat(served).hasSize(1);
     }
@@ -256,11 +240,11 @@ class ServiceIT {
     /** Another process serves afterwards, on any node. */
     private void assertRestarted(String what, InstalledCluster.Disturbance disturbance) throws Exception {
         cluster.observe(what, owner -> {
-            var before = owner + " " + service(owner);
+            var before = owner + " " + cluster.servicePid(owner);
             disturbance.on(owner);
             eventually().until(() -> {
                 var now = cluster.client().awaitAnswer();
-                return !before.equals(now + " " + service(now));
+                return !before.equals(now + " " + cluster.servicePid(now));
             });
             awaitHealth();
         });
@@ -287,9 +271,7 @@ class ServiceIT {
         return cluster.on(node, "pgrep -f 'io[.]genericark[.].*[.]" + mainClass + "'");
     }
 
-    private String service(String node) throws Exception {
-        return cluster.on(node, "cat /tmp/hello." + node + ".web/pid");
-    }
+    
 
     /** A container that reboots ends instead. */
     private void powerOn(String node) throws IOException {
