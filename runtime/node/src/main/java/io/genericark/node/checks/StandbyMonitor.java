@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Has the kits check whether resources run on this node that it does not own: a unit that systemd started at boot, or a file system that
- * was mounted by hand. Reports each with the command that stops it, and changes nothing. Kits that use AWS are skipped.
+ * was mounted by hand. Reports each with the command that stops it, and changes nothing.
  *
  * <p>Skips a resource while its hierarchy moves and shortly after, and all resources while a hierarchy moves to this node. For one thread;
  * blocks as long as the kits do.
@@ -61,7 +61,7 @@ final class StandbyMonitor {
         observe(state);
         for (var resource : state.resources().values()) {
             var now = outside.state();
-            if (!isReceiving(now) && isStandby(now, resource) && isDue(resource.tag()) && isLocal(resource)) {
+            if (!isReceiving(now) && isStandby(now, resource) && isDue(resource.tag()) && hasCheck(resource)) {
                 check(resource);
             }
         }
@@ -113,14 +113,13 @@ final class StandbyMonitor {
         return last == null || nanoTime.getAsLong() - last.dueNanos() >= 0;
     }
 
-    /** Whether the kit can check without AWS. Kits that are made on demand decide that themselves. */
-    private boolean isLocal(Resource resource) {
+    /** Whether the kit has a standby check. Kits that are made on demand decide that themselves. */
+    private boolean hasCheck(Resource resource) {
         var name = KitCompatibility.bare(resource.kit());
         return name.indexOf(':') >= 0
                 || outside.kits().stream()
                         .filter(kit -> kit.descriptor().name().equals(name))
-                        .anyMatch(
-                                kit -> kit.policy().isEmpty() && kit.abilities().contains(Ability.STANDBY_CHECK));
+                        .anyMatch(kit -> kit.abilities().contains(Ability.STANDBY_CHECK));
     }
 
     private void check(Resource resource) throws InterruptedException {

@@ -117,15 +117,15 @@ class StandbyMonitorTest implements StrictCheckPort {
     }
 
     @Test
-    void kitsThatUseAwsAreNeverAsked() throws InterruptedException {
-        create(new Tag("vip"), "ec2-routetable", Map.of(A, 1, B, 2));
+    void everyKitWithAStandbyCheckIsAskedAlsoOneThatOtherwiseUsesAws() throws InterruptedException {
+        create(new Tag("disk"), "ebs-volume", Map.of(A, 1, B, 2));
         create(new Tag("web"), "web", Map.of(A, 1, B, 2));
         create(new Tag("old"), "old", Map.of(A, 1, B, 2));
         settle();
 
         monitor.tick();
 
-        assertThat(checked).containsExactly(APP, new Tag("web"));
+        assertThat(checked).containsExactly(APP, new Tag("disk"), new Tag("web"));
         assertThat(reported)
                 .first()
                 .satisfies(problem -> assertThat(problem.what()).isEqualTo("app runs, although a owns it"));
@@ -192,7 +192,7 @@ class StandbyMonitorTest implements StrictCheckPort {
     @Override
     public List<KitInfo> kits() {
         return List.of(
-                kit("ec2-routetable", "{}", Ability.STANDBY_CHECK),
+                kit("ebs-volume", "{}", Ability.STANDBY_CHECK),
                 kit("web", "", Ability.STANDBY_CHECK),
                 kit("old", "", Ability.QUICK_CHECK));
     }
