@@ -286,6 +286,22 @@ class ScriptCallsTest {
     // ---- processes ----------------------------------------------------------------------------------------------
 
     @Test
+    void aProcessMustMatchBothTagAndPidFile() {
+        String found = value("""
+                (() => {
+                  const pids = [ctx.spawn(['sleep', '612']), ctx.spawn(['sleep', '613'])];
+                  const pidFile = '%s/first.pid';
+                  ctx.writeFile(pidFile, `${pids[0]}`);
+                  ctx.waitUntil(() => ctx.processes({ tag: ctx.tag, name: 'sleep' }).length === 2, { what: 'sleep' });
+                  const seen = [ctx.tag, 'other'].map((tag) => ctx.processes({ tag, pidFile }).map((p) => p.command));
+                  pids.forEach((pid) => ctx.kill(pid, 'KILL'));
+                  return seen;
+                })()""".formatted(directory));
+
+        assertThat(found).isEqualTo("[[\"sleep 612\"],[]]");
+    }
+
+    @Test
     void processesAreFoundByTagPidFileNameAndUserAndZombiesAreNot() {
         String found = value("""
                 (() => {

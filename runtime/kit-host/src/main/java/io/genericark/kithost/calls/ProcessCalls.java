@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,18 +32,21 @@ final class ProcessCalls {
     }
 
     private static Stream<ProcessTable.Entry> candidates(JsonNode arguments) throws KitException, IOException {
-        if (Arguments.given(arguments, "tag")) {
-            return MarkedProcesses.carrying(
-                            MarkedContext.onThisNode(new ProcessMarker("ARK_TAG", Arguments.text(arguments, "tag"))))
-                    .stream()
-                    .map(ProcessTable::read)
-                    .flatMap(Optional::stream);
-        }
+        boolean hasTag = Arguments.given(arguments, "tag");
         if (Arguments.given(arguments, "pidFile")) {
             Long pid = pid(Path.of(Arguments.text(arguments, "pidFile")));
-            return pid == null ? Stream.of() : ProcessTable.read(pid).stream();
+            return pid == null || (hasTag && !tagged(arguments).contains(pid))
+                    ? Stream.of()
+                    : ProcessTable.read(pid).stream();
         }
-        return ProcessTable.all().stream();
+        return hasTag
+                ? tagged(arguments).stream().map(ProcessTable::read).flatMap(Optional::stream)
+                : ProcessTable.all().stream();
+    }
+
+    private static Collection<Long> tagged(JsonNode arguments) {
+        return MarkedProcesses.carrying(
+                MarkedContext.onThisNode(new ProcessMarker("ARK_TAG", Arguments.text(arguments, "tag"))));
     }
 
     private static Predicate<ProcessTable.Entry> wanted(JsonNode arguments) throws KitException, InterruptedException {
