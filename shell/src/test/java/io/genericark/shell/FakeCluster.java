@@ -343,8 +343,13 @@ public final class FakeCluster implements AdminService, AutoCloseable {
 
     private AdminReply history(AdminRequest.Operations operations) {
         askedForHistory = operations;
+        var all = HistoryStory.operations();
         return new AdminReply.History(
-                HistoryStory.operations().stream().map(Operation::brief).toList(), List.of());
+                all.stream()
+                        .skip(Math.max(0, all.size() - operations.count()))
+                        .map(Operation::brief)
+                        .toList(),
+                List.of());
     }
 
     private static AdminReply operation(OperationId id) {

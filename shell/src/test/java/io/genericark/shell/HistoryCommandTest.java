@@ -68,10 +68,10 @@ class HistoryCommandTest {
 
     @Test
     void whatIsWantedIsAskedOfTheNode() {
-        assertThat(ark("history", "--tag", "web", "--node", "node-b", "--since", "10s", "-n", "3")
+        assertThat(ark("history", "--tag", "web", "--node", "node-b", "--since", "10s", "-n", "30")
                         .code())
                 .isZero();
-        assertThat(cluster.askedForHistory).isEqualTo(new AdminRequest.Operations("web", "node-b", 1_090_000, 3));
+        assertThat(cluster.askedForHistory).isEqualTo(new AdminRequest.Operations("web", "node-b", 1_090_000, 30));
     }
 
     @Test
@@ -112,6 +112,13 @@ class HistoryCommandTest {
     void aPeriodThatIsCutShortSaysSo() {
         assertThat(ark("history", "--since", "2020-01-01", "-n", "2").err()).contains("only the latest 2");
         assertThat(ark("history", "--since", "2020-01-01").err()).isEmpty();
+        var all = ark("history", "--since", "2020-01-01", "-o", "name")
+                .out()
+                .lines()
+                .count();
+        assertThat(ark("history", "--since", "2020-01-01", "-n", Long.toString(all))
+                        .err())
+                .isEmpty();
     }
 
     @Test

@@ -106,10 +106,8 @@ final class ClusterBackupCommand extends Subcommand implements Callable<Integer>
                         .toString(),
                 Version.TEXT,
                 nodes,
-                ClusterExportCommand.text(definition)
+                ClusterExportCommand.text(definition, DefinitionText.commandsForBackup(definition))
                         .lines()
-                        // 0.3.0 reads this format, too, and knows only that spelling
-                        .map(line -> line.replaceFirst("^node drain (\\S+) --force$", "node standby $1"))
                         .toList(),
                 kits,
                 others(snapshot, kits));

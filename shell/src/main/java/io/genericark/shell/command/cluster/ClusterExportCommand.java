@@ -47,9 +47,13 @@ final class ClusterExportCommand extends Subcommand implements Callable<Integer>
 
     /** The definition as a file. */
     static String text(Definition definition) {
+        return text(definition, DefinitionText.commands(definition));
+    }
+
+    static String text(Definition definition, List<String> commands) {
         var lines = new ArrayList<String>();
         DefinitionSecrets.of(definition).sentences().forEach(note -> lines.add("# " + note.replaceAll("\\R", " ")));
-        lines.addAll(DefinitionText.commands(definition));
+        lines.addAll(commands);
         return HEADING + String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
     }
 }

@@ -40,10 +40,16 @@ final class DefinitionText {
 
     /** The commands; one may have several lines, and comments before it. */
     static List<String> commands(Definition definition) {
-        return new DefinitionText(definition).commands();
+        return new DefinitionText(definition)
+                .write(node -> new WrittenCommand("node", "drain", node.value(), "--force"));
     }
 
-    private List<String> commands() {
+    /** The same in the spellings of 0.3.0, which reads backups, too. */
+    static List<String> commandsForBackup(Definition definition) {
+        return new DefinitionText(definition).write(node -> new WrittenCommand("node", "standby", node.value()));
+    }
+
+    private List<String> write(Function<NodeId, WrittenCommand> drain) {
         definition.pushed().forEach((name, push) -> add(push(name, push)));
         if (definition.fencing() != null) {
             add(fencing(definition.fencing()));
@@ -61,7 +67,7 @@ final class DefinitionText {
                         needs.parent().value(),
                         needs.child().value())));
         definition.rules().colocations().forEach((tag, colocation) -> add(colocation(tag, colocation)));
-        nodes(NodeMode.STANDBY).forEach(node -> add(new WrittenCommand("node", "drain", node.value(), "--force")));
+        nodes(NodeMode.STANDBY).forEach(node -> add(drain.apply(node)));
         outermost(DesiredState.IN_SERVICE, Dependency::child, Dependency::parent)
                 .forEach(tag -> add(new WrittenCommand("resource", "start", tag.value(), "--no-wait")));
         outermost(DesiredState.OUT_OF_SERVICE, Dependency::parent, Dependency::child)

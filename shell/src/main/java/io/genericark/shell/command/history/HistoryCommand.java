@@ -1,5 +1,6 @@
 package io.genericark.shell.command.history;
 
+import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -99,9 +100,7 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
         }
         var snapshot = snapshot();
         var from = since == null ? 0 : since.sinceMillis(snapshot.nowMillis(), zone());
-        var found = ark().node()
-                .history(new AdminRequest.Operations(
-                        Objects.toString(tag, ""), Objects.toString(node, ""), Math.max(0, from), count));
+        var found = latest(from, count);
         if (found.operations().isEmpty()) {
             // what was deleted is found by its operations; a name that never was is a mistake
             if (tag != null) {
@@ -120,9 +119,17 @@ public final class HistoryCommand extends Subcommand implements Callable<Integer
                 () -> banner(snapshot) + text().list(history),
                 () -> Json.document("ark.history/1", snapshot, "history", history),
                 () -> history.operations().stream().map(OperationRow::id).toList());
-        if (since != null && history.operations().size() >= count) {
+        if (since != null
+                && found.operations().size() == count
+                && (count == MOST || latest(from, count + 1).operations().size() > count)) {
             tell(onlyLatest(count));
         }
+    }
+
+    private AdminReply.History latest(long fromMillis, int atMost) {
+        return ark().node()
+                .history(new AdminRequest.Operations(
+                        Objects.toString(tag, ""), Objects.toString(node, ""), Math.max(0, fromMillis), atMost));
     }
 
     static Message onlyLatest(int count) {
