@@ -1,17 +1,17 @@
 package io.genericark.testbed;
 
-import java.nio.file.Files;
-import java.util.Optional;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -40,7 +40,7 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
             rm -r files
             """;
 
-private final List<String> nodes;
+    private final List<String> nodes;
     private @Nullable Machines machines;
     private @Nullable MachineClient client;
 
@@ -63,13 +63,18 @@ private final List<String> nodes;
     }
 
     /** Boots, and installs a package to upgrade from: the released one, or else one made of this build. */
-void bootWithPrevious(Path directory, Optional<Path> released) throws IOException, InterruptedException, ExecutionException {
-boot("--bind=" + directory + ":/previous");
-if (released.isPresent()) { Files.copy(released.get(), directory.resolve("previous.deb")); } else { on("node-a", MAKE_PREVIOUS); }
-onAll("apt-get install -y /previous/previous.deb");
-}
+    void bootWithPrevious(Path directory, Optional<Path> released)
+            throws IOException, InterruptedException, ExecutionException {
+        boot("--bind=" + directory + ":/previous");
+        if (released.isPresent()) {
+            Files.copy(released.get(), directory.resolve("previous.deb"));
+        } else {
+            on("node-a", MAKE_PREVIOUS);
+        }
+        onAll("apt-get install -y /previous/previous.deb");
+    }
 
-private String address(String node) {
+    private String address(String node) {
         return "10.0.0." + (11 + nodes.indexOf(node));
     }
 
@@ -124,9 +129,11 @@ private String address(String node) {
     }
 
     /** The process of the page on this node. */
-String servicePid(String node) throws IOException, InterruptedException { return on(node, "cat /tmp/hello." + node + ".web/pid"); }
+    String servicePid(String node) throws IOException, InterruptedException {
+        return on(node, "cat /tmp/hello." + node + ".web/pid");
+    }
 
-void watch(Duration interval, Path output) throws IOException {
+    void watch(Duration interval, Path output) throws IOException {
         client = new MachineClient(machines(), nodes.stream().map(this::address).toList(), interval, output);
     }
 

@@ -1,16 +1,17 @@
 package io.genericark.testbed;
 
-import org.junit.jupiter.api.AutoClose;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import io.genericark.kitclient.plugins.PluginApi;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.util.Optional;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
 import static io.genericark.testbed.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.kitclient.plugins.PluginApi;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Three machines are upgraded one by one, as docs/operate/upgrade.md says. ARK_PREVIOUS_DEB names the package of a release to begin with. */
 @Tag("long")
@@ -32,7 +33,9 @@ class PackageUpgradeIT {
 
     @Test
     void theSameProcessServesThroughoutAndFailsOverAfterwards(@TempDir Path directory) throws Exception {
-        cluster.bootWithPrevious(directory, Optional.ofNullable(System.getenv("ARK_PREVIOUS_DEB")).map(Path::of));
+        cluster.bootWithPrevious(
+                directory,
+                Optional.ofNullable(System.getenv("ARK_PREVIOUS_DEB")).map(Path::of));
         cluster.on("node-a", InstalledCluster.commandsForThreeNodes());
         cluster.awaitAllOnline();
         cluster.on("node-a", InstalledCluster.commandsForTheKit());
@@ -51,12 +54,15 @@ class PackageUpgradeIT {
         }
         cluster.on("node-c", "ark cluster finish-upgrade");
 
-        eventually().untilAsserted(() -> assertThat(cluster.on("node-c", "ark status")).containsPattern("web .*ISP"));
+        eventually()
+                .untilAsserted(
+                        () -> assertThat(cluster.on("node-c", "ark status")).containsPattern("web .*ISP"));
         assertThat(cluster.servicePid(owner)).isEqualTo(process);
         assertThat(cluster.observe("power loss after the upgrade", _ -> {
-            cluster.machines().unplug(owner);
-            eventually().until(() -> !cluster.client().awaitAnswer().equals(owner));
-        })).hasSize(2);
+                    cluster.machines().unplug(owner);
+                    eventually().until(() -> !cluster.client().awaitAnswer().equals(owner));
+                }))
+                .hasSize(2);
     }
 
     private String version(String node) throws Exception {

@@ -1,13 +1,12 @@
 package io.genericark.testbed;
 
-import java.util.Optional;
 import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceIT {
-    
 
     @RegisterExtension
     private final InstalledCluster cluster = new InstalledCluster(InstalledCluster.THREE);
@@ -34,7 +32,7 @@ class ServiceIT {
     @BeforeAll
     void installThePreviousPackage(@TempDir Path directory) throws Exception {
         cluster.bootWithPrevious(directory, Optional.empty());
-assertThat(cluster.machines().run("node-a", "ark status").text()).contains("Next: ark init");
+        assertThat(cluster.machines().run("node-a", "ark status").text()).contains("Next: ark init");
         cluster.on("node-a", InstalledCluster.commandsForThreeNodes());
         cluster.serve();
         cluster.watch(Duration.ofMillis(50), directory.resolve("answers"));
@@ -270,8 +268,6 @@ assertThat(cluster.machines().run("node-a", "ark status").text()).contains("Next
     private String process(String node, String mainClass) throws Exception {
         return cluster.on(node, "pgrep -f 'io[.]genericark[.].*[.]" + mainClass + "'");
     }
-
-    
 
     /** A container that reboots ends instead. */
     private void powerOn(String node) throws IOException {
