@@ -52,7 +52,7 @@ class PackageUpgradeIT {
             assertThat(served).containsExactly(owner);
             assertThat(version(node)).contains(PluginApi.VERSION);
         }
-        cluster.on("node-c", "ark cluster finish-upgrade");
+        cluster.on("node-c", "ark cluster finish-upgrade --yes");
 
         eventually()
                 .untilAsserted(
