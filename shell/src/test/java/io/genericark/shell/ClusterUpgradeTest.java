@@ -50,4 +50,9 @@ class ClusterUpgradeTest {
         assertThat(status.out().replace("\n", " ")).contains("VERSION", "0.1", next);
         assertThat(status.code()).isEqualTo(Exit.OK.code());
     }
+
+@Test
+void aNodeThatWasNotRestartedAfterItsUpgradeIsNamed() {
+assertThat(ark("cluster", "finish-upgrade", "--yes").err()).contains("node-b runs version 0.1,", "restart ark there");
+}
 }

@@ -248,9 +248,9 @@ class DutiesIT {
                 List.of("env", "SUDO_USER=bin", "sh", "-c", login.replace("daemon", "root"), "sh"),
                 "node resume node-c");
 
-        assertThat(node.ark("audit", "--by", "daemon")).containsPattern("daemon as root .* set node-c to standby");
+        assertThat(node.ark("audit", "--by", "daemon")).containsPattern("daemon as root .* set node-c to drained");
         assertThat(node.ark("audit", "--by", "bin"))
-                .containsPattern("bin \\(claimed\\) as root .* end the standby of node-c");
+                .containsPattern("bin \\(claimed\\) as root .* end the drain of node-c");
         assertThat(node.ark("events")).containsSubsequence("node-c is now drained", "(by daemon as root)");
     }
 

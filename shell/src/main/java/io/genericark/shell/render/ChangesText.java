@@ -11,7 +11,7 @@ public final class ChangesText {
     private ChangesText() {}
 
     /** @param file what the definition is called */
-    public static String of(ChangePlan plan, String file, Page page) {
+    public static String of(ChangePlan plan, String file, boolean hasDelete, Page page) {
         var text = new StringBuilder();
         if (!plan.changes().isEmpty()) {
             var table = new Table("CHANGE", "WHAT", "DETAILS");
@@ -27,8 +27,9 @@ public final class ChangesText {
             text.append("\n" + page.say("What the nodes do:") + "\n").append(PlanText.of(plan.steps(), page));
         }
         if (!plan.kept().isEmpty()) {
+var heading = hasDelete ? page.say("Not in {}, and kept; --delete removes it:", file) : page.say("Not in {}, and kept:", file);
             text.append(text.isEmpty() ? "" : "\n")
-                    .append(page.wrapped(page.say("Not in {}, and kept; --delete removes it:", file), 0));
+                    .append(page.wrapped(heading, 0));
             for (Kept kept : plan.kept()) {
                 text.append(page.wrapped(
                         "  " + kept.subject() + ": " + page.language().ownText(kept.text()), 4));

@@ -41,8 +41,9 @@ import java.util.SortedSet;
  *
  * @param file what it is called
  * @param again the command that continues after an interruption
+ * @param hasDelete whether the command has {@code --delete}
  */
-record ChangePlans(Ark ark, String file, String again) {
+record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
     private record Row(Change.Kind kind, String subject, String text) {}
 
     private record Document(List<Row> changes, List<Kept> kept, List<Step> steps, SortedSet<Tag> outdated) {}
@@ -69,7 +70,7 @@ record ChangePlans(Ark ark, String file, String again) {
     }
 
     String text(ChangePlan plan) {
-        return ChangesText.of(plan, file, ark.page());
+        return ChangesText.of(plan, file, hasDelete, ark.page());
     }
 
     /** Prints the plan as the command's result. */

@@ -60,7 +60,7 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
         Plans.requireQuorum(snapshot);
         var wanted = DefinitionFile.read(file, snapshot, new InMemoryKits(ark().node(), kits(snapshot)), grammar);
         var changes = find(snapshot, wanted);
-        var plans = new ChangePlans(ark(), file.toString(), again());
+        var plans = new ChangePlans(ark(), file.toString(), again(), true);
         if (plan) {
             plans.warn(snapshot, changes);
             return plans.print(snapshot, changes);

@@ -103,7 +103,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         var arriving = kits.stream().map(each -> each.kit().name()).collect(Collectors.toSet());
         var unstarted = unstarted(snapshot, wanted, arriving);
         var changes = find(snapshot, wanted.leavingOpen(members(unstarted)));
-        var plans = new ChangePlans(ark(), file.toString(), again());
+        var plans = new ChangePlans(ark(), file.toString(), again(), false);
         if (plan) {
             tell(backup, kits, wanted);
             plans.warn(snapshot, changes);

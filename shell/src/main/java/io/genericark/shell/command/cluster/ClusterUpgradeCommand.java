@@ -1,5 +1,6 @@
 package io.genericark.shell.command.cluster;
 
+import io.genericark.build.Version;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.FinishUpgrade;
 import io.genericark.shell.command.common.Lookup;
@@ -32,7 +33,11 @@ final class ClusterUpgradeCommand extends Subcommand implements Callable<Integer
     public Integer call() {
         var snapshot = snapshot();
         skipped.forEach(node -> Lookup.node(snapshot, node));
-        var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
+        var report = snapshot.report();
+if (!report.version().equals(Version.TEXT)) {
+tell("note: {} runs version {}, but this program is {}. Next, if you have replaced its files: restart ark there", report.node(), report.version(), Version.TEXT);
+}
+var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
         if (!yes) {
             plans().ask(question);
         }
