@@ -1,5 +1,6 @@
 package io.genericark.testbed;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.NodeReport;
@@ -41,7 +42,7 @@ class ContainmentIT {
             kits.awaitInService();
             kits.awaitDaemonsEnded();
             // what has failed was tried again, under a new epoch
-            epochs.remove(Misdeed.SHELL_EXITS.tag());
+            Stream.of(Misdeed.values()).filter(Misdeed::fails).map(Misdeed::tag).forEach(epochs::remove);
             assertThat(epochs(cluster, kits)).containsAllEntriesOf(epochs);
             assertThat(cluster.words()).isEqualTo(words);
             assertThat(cluster.events(cluster.node(TestCluster.C)))

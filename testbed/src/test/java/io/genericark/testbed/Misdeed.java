@@ -126,6 +126,10 @@ enum Misdeed {
         return told.equals(OVERTIME) ? 5_000 : 60_000;
     }
 
+    boolean fails() {
+        return verdict == Verdict.FAILED;
+    }
+
     boolean forks() {
         return verdict == Verdict.HEALTHY;
     }
