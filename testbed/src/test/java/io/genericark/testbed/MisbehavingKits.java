@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * A resource for each {@link Misdeed}, on the one node where its language is, and a well-behaved one on each node.
- * They are healthy but when told to {@link #misbehave}. Closing it takes everything away again. For one thread.
+ * They are healthy, even after a remove, unless told to {@link #misbehave}. Closing it takes everything away again. For one thread.
  */
 final class MisbehavingKits implements AutoCloseable {
     private static final String STEADY = "steady";
@@ -38,12 +38,14 @@ final class MisbehavingKits implements AutoCloseable {
     private static final String JAVASCRIPT = """
             const misdeeds = {
             @MISDEEDS@};
+            export const kit = { checkAfterRemove: false };
             export const restore = () => {}, remove = () => {};
             export const quickCheck = (ctx) => !ctx.removeFile(`@DIR@/${ctx.tag}.armed`) || misdeeds[ctx.tag](ctx);
             """;
 
     private static final String PYTHON = """
             @MISDEEDS@
+            kit = {'checkAfterRemove': False}
             def restore(ctx): pass
             def remove(ctx): pass
             def quick_check(ctx):
@@ -130,6 +132,7 @@ final class MisbehavingKits implements AutoCloseable {
     private void executables(NodeId node, String kit, String restore, String remove, String check) throws IOException {
         var own = Files.createDirectories(scripts(node).resolve(kit));
         written.add(own);
+        written.add(Files.writeString(own.resolve("kit.conf"), "checkAfterRemove = false\n"));
         executable(own.resolve("restore"), restore);
         executable(own.resolve("remove"), remove);
         executable(own.resolve("quickCheck"), check);
