@@ -53,6 +53,7 @@ class InitIT {
                 node.id().value()));
         if (node.equals(nodes.getFirst())) {
             words.addAll(List.of("--cluster", CLUSTER));
+            words.addAll(List.of("--port", "7300")); // a shared cluster of this JVM may have the default ports
             for (var i = 0; i < nodes.size(); i++) {
                 words.addAll(List.of("--node", nodes.get(i).id() + "=" + address(i)));
             }
