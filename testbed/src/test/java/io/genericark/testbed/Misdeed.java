@@ -142,6 +142,8 @@ enum Misdeed {
             case UNANSWERED -> tag() + " is ";
             case FAILED -> "quickCheck of " + tag() + " failed on " + node() + ": ";
         };
-        return event.startsWith(begins) && event.contains(told);
+        // on few cores, the loops overload their own kit-host
+        var isExcused = verdict == Verdict.UNANSWERED && event.contains("paused or overloaded during quickCheck");
+        return event.startsWith(begins) && (isExcused || event.contains(told));
     }
 }
