@@ -92,7 +92,9 @@ final class DrillProgress {
             }
         }
         run.homes().keySet().forEach(key -> noteFailures(state, key));
-        run.homes().keySet().forEach(key -> noteRefusal(state, key));
+        if (disturbance.isEmpty()) {
+run.homes().keySet().forEach(key -> noteRefusal(state, key));
+}
         if (run.verdict() != DrillResult.PASSED && run.isIn(DrillCase.SWITCHOVER::equals) && hasNotLeft()) {
             nextStep();
         }
@@ -230,7 +232,7 @@ final class DrillProgress {
         });
     }
 
-    /** A move whose first step is refused fails the drill. */
+    /** A move whose first step is refused fails the drill, unless a disturbance has caused that. */
     private void noteRefusal(ClusterState state, Tag key) {
         var now = state.placementOf(key).move();
         tx.before
