@@ -51,8 +51,9 @@ class ClusterUpgradeTest {
         assertThat(status.code()).isEqualTo(Exit.OK.code());
     }
 
-@Test
-void aNodeThatWasNotRestartedAfterItsUpgradeIsNamed() {
-assertThat(ark("cluster", "finish-upgrade", "--yes").err()).contains("node-b runs version 0.1,", "restart ark there");
-}
+    @Test
+    void aNodeThatWasNotRestartedAfterItsUpgradeIsNamed() {
+        assertThat(ark("cluster", "finish-upgrade", "--yes").err())
+                .contains("node-b runs version 0.1,", "restart ark there");
+    }
 }

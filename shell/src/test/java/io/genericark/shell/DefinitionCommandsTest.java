@@ -450,15 +450,17 @@ class DefinitionCommandsTest {
     }
 
     @Test
-void aRestoreAdvisesNoOptionOfApply() throws IOException {
-var file = dir.resolve("empty.backup").toString();
-ok("cluster", "backup", file);
-define();
+    void aRestoreAdvisesNoOptionOfApply() throws IOException {
+        var file = dir.resolve("empty.backup").toString();
+        ok("cluster", "backup", file);
+        define();
 
-assertThat(ark("cluster", "restore", file, "--merge", "--plan").out()).contains("kept:").doesNotContain("--delete");
-}
+        assertThat(ark("cluster", "restore", file, "--merge", "--plan").out())
+                .contains("kept:")
+                .doesNotContain("--delete");
+    }
 
-@Test
+    @Test
     void otherNodesTakeThePlacesOfTheOldOnes() throws IOException {
         define();
         var file = dir.resolve("demo.backup");

@@ -93,8 +93,8 @@ final class DrillProgress {
         }
         run.homes().keySet().forEach(key -> noteFailures(state, key));
         if (disturbance.isEmpty()) {
-run.homes().keySet().forEach(key -> noteRefusal(state, key));
-}
+            run.homes().keySet().forEach(key -> noteRefusal(state, key));
+        }
         if (run.verdict() != DrillResult.PASSED && run.isIn(DrillCase.SWITCHOVER::equals) && hasNotLeft()) {
             nextStep();
         }

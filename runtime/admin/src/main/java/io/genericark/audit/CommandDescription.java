@@ -23,7 +23,8 @@ public final class CommandDescription {
             case Command.ConfirmLost c -> "confirm that " + c.node() + " is off";
             case Command.ConfirmReleased c ->
                 "confirm that nothing of " + names(c.tags()) + " runs on " + c.node() + " any more";
-            case Command.SetMode c -> "set " + c.node() + " to " + (c.mode() == NodeMode.STANDBY ? "drained" : lower(c.mode()));
+            case Command.SetMode c ->
+                "set " + c.node() + " to " + (c.mode() == NodeMode.STANDBY ? "drained" : lower(c.mode()));
             case Command.EndMode c ->
                 (c.mode() == NodeMode.STANDBY ? "end the drain of " : "end the maintenance of ") + c.node();
             case Command.StopCluster _ -> "stop the cluster";

@@ -292,7 +292,7 @@ class ScriptCallsTest {
                   const pids = [ctx.spawn(['sleep', '612']), ctx.spawn(['sleep', '613'])];
                   const pidFile = '%s/first.pid';
                   ctx.writeFile(pidFile, `${pids[0]}`);
-                  ctx.waitUntil(() => ctx.processes({ tag: ctx.tag, name: 'sleep' }).length === 2, { what: 'sleep' });
+                  ctx.waitUntil(() => ctx.processes({ name: 'sleep' }).filter((p) => pids.includes(p.pid)).length === 2, { what: 'sleep' });
                   const seen = [ctx.tag, 'other'].map((tag) => ctx.processes({ tag, pidFile }).map((p) => p.command));
                   pids.forEach((pid) => ctx.kill(pid, 'KILL'));
                   return seen;

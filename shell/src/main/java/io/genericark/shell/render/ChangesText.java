@@ -27,9 +27,10 @@ public final class ChangesText {
             text.append("\n" + page.say("What the nodes do:") + "\n").append(PlanText.of(plan.steps(), page));
         }
         if (!plan.kept().isEmpty()) {
-var heading = hasDelete ? page.say("Not in {}, and kept; --delete removes it:", file) : page.say("Not in {}, and kept:", file);
-            text.append(text.isEmpty() ? "" : "\n")
-                    .append(page.wrapped(heading, 0));
+            var heading = hasDelete
+                    ? page.say("Not in {}, and kept; --delete removes it:", file)
+                    : page.say("Not in {}, and kept:", file);
+            text.append(text.isEmpty() ? "" : "\n").append(page.wrapped(heading, 0));
             for (Kept kept : plan.kept()) {
                 text.append(page.wrapped(
                         "  " + kept.subject() + ": " + page.language().ownText(kept.text()), 4));

@@ -34,10 +34,14 @@ final class ClusterUpgradeCommand extends Subcommand implements Callable<Integer
         var snapshot = snapshot();
         skipped.forEach(node -> Lookup.node(snapshot, node));
         var report = snapshot.report();
-if (!report.version().equals(Version.TEXT)) {
-tell("note: {} runs version {}, but this program is {}. Next, if you have replaced its files: restart ark there", report.node(), report.version(), Version.TEXT);
-}
-var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
+        if (!report.version().equals(Version.TEXT)) {
+            tell(
+                    "note: {} runs version {}, but this program is {}. Next, if you have replaced its files: restart ark there",
+                    report.node(),
+                    report.version(),
+                    Version.TEXT);
+        }
+        var question = "After this, no node can go back to the earlier version of ark. Finish the upgrade?";
         if (!yes) {
             plans().ask(question);
         }
