@@ -299,7 +299,7 @@ class ThinClientCommandsIT {
 
     /** Ages, counters and measured times change between two commands, and with them the widths of columns. Times of day stay. */
     private static Result withoutAges(Result result) {
-        var ages = "(\\d[\\d.]* ?(ms|[hms])\\b *)+|\\bnow\\b|現在|\\d+ (times|回)|(?<=\":)[\\d.]+";
+        var ages = "(\\d[\\d.]* ?(ms|[hms])\\b *)+(ago|前)?|\\bnow\\b|現在|\\d+ (times|回)|(?<=\":)[\\d.]+";
         return new Result(result.code(), result.out().replaceAll(ages, "N ").replaceAll(" +", " "), result.err());
     }
 
