@@ -15,7 +15,7 @@
 
   <properties>
     <!-- of every file in the packages: class-data archives fit only jars with the time that they were made with -->
-    <project.build.outputTimestamp>2026-12-31T19:19:07Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>${maven.build.timestamp}</project.build.outputTimestamp>
     <ark.packages>${maven.multiModuleProjectDirectory}/build/packages</ark.packages>
   </properties>
 
