@@ -109,20 +109,18 @@ final class RegionFaultsTest extends KitOnSampleNet {
     void silentRegionIsAskedOnce() throws KitException {
         String silent = net.a.region().name();
         aws.sim().faults().regionHangs(silent);
-        aws.sim()
-                .faults()
-                .add(Fault.on(net.b.region().name(), "ReplaceRoute").lostReply().times(1));
+        aws.sim().faults().add(Fault.on(net.b.region().name(), "ReplaceRoute").hang());
         Run run = on(net.b);
         run.ctx().callsAtMost(Duration.ofSeconds(5));
 
-        run.restore();
-        Health confirmed = run.kit().quickCheck(run.ctx());
+        CompletableFuture<@Nullable KitException> move = CompletableFuture.supplyAsync(() -> failedRestore(run));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !aws.sim().log().calls("ReplaceRoute").isEmpty());
+        heal(); // fails the write, and from now on the region would answer
 
-        assertThat(confirmed).isInstanceOf(Health.Healthy.class);
-        assertThat(aws.sim().log().calls("DescribeTransitGateways"))
-                .filteredOn(call -> call.region().equals(silent))
-                .hasSize(1);
-        heal();
+        assertThat(move.join()).isNull();
+        assertWarned(run, silent, "could not be read");
+        assertThat(run.kit().quickCheck(run.ctx())).isInstanceOf(Health.Healthy.class);
         assertThat(run.kit().quickCheck(run.ctx())).isInstanceOf(Health.Drifted.class);
     }
 

@@ -8,10 +8,14 @@ import io.genericark.api.ParameterType;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 
 /**
@@ -102,13 +106,36 @@ public final class CallBounds {
             Duration limit = readAttempt.get();
             boolean isLast = limit.compareTo(leftForReads()) >= 0;
             try {
-                return read.get();
+                return onItsOwnThread(read);
             } catch (ApiCallTimeoutException e) {
                 if (isLast) {
                     throw e;
                 }
                 readAttempt.compareAndSet(limit, limit.multipliedBy(3));
             }
+        }
+    }
+
+    /**
+     * The SDK times a call out by interrupting its thread, and then clears the interrupt. On the caller's thread that would erase a
+     * cancellation of the same moment, and the read would be repeated for the rest of the action.
+     */
+    private static <R> R onItsOwnThread(Supplier<R> read) {
+        try (ExecutorService thread = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("aws-read").factory())) {
+            try {
+                return thread.submit(read::get).get();
+            } finally {
+                thread.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw AbortedException.create("the read was cancelled", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
         }
     }
 

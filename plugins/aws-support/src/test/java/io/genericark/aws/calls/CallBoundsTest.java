@@ -9,6 +9,9 @@ import io.genericark.api.KitException.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,30 @@ class CallBoundsTest {
 
         assertThat(ctx.passed()).extracting(Duration::toMillis).containsExactly(3_000L, 9_000L, 16_200L);
         assertThat(failure.next()).contains("restore-timeout").doesNotContain("NAT");
+    }
+
+    @Test
+    @DisplayName("a read that is cancelled just as it times out is not repeated")
+    void cancelledAtTheTimeout() throws KitException {
+        CallBounds bounds = CallBounds.of(ctx.within(Duration.ofSeconds(30)));
+        Thread caller = Thread.currentThread();
+        AtomicInteger attempts = new AtomicInteger();
+        KitException failure = catchThrowableOfType(
+                KitException.class,
+                () -> AwsCall.read("ec2:Look", "here", "it was not read").run(bounds, () -> {
+                    attempts.incrementAndGet();
+                    caller.interrupt();
+                    try {
+                        return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+                    } catch (InterruptedException _) {
+                        throw ApiCallTimeoutException.create(1); // as the SDK does once its timer has fired
+                    }
+                }));
+        boolean staysCancelled = Thread.interrupted();
+
+        assertThat(attempts).hasValue(1);
+        assertThat(staysCancelled).isTrue();
+        assertThat(failure.kind()).isEqualTo(Kind.TRANSIENT);
     }
 
     @Test
