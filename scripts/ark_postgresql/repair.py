@@ -55,7 +55,7 @@ class Repairable(Streaming):
         self.ctx.log.warn(f'pg_rewind undoes what this server may have written and {primary} does not have')
         self.query('checkpoint', self.members[primary])  # pg_rewind reads the timeline of the last checkpoint
         self.stop()
-        self.configure()
+        self.configure(wal_keep_size='1TB')  # crash recovery must not remove the WAL since the last common checkpoint
         self.unlock()
         self.ctx.gate()
         fork = fork or self.fork(primary)

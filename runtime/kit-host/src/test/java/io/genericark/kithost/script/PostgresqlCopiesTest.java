@@ -133,6 +133,28 @@ class PostgresqlCopiesTest extends PostgresqlCopies {
     }
 
     @Test
+    void aPrimaryThatCrashedMoreThanKeepWalAfterItsCheckpointIsRewound() throws Exception {
+        settings = "max_wal_size = 1GB\n";
+        moreParameters.put("keep-wal", "1");
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        waitFor(a, b);
+        for (int i = 0; i < 4; i++) {
+            a.ask("insert into t values (1); select pg_switch_wal()");
+        }
+        b.position();
+        a.ask("set synchronous_commit = local; insert into t values (-1)");
+        a.die();
+        promote(b);
+
+        a.follow();
+
+        assertReplicates(b, a);
+        assertThat(a.ask("show wal_keep_size")).isEqualTo("1MB");
+    }
+
+    @Test
     void aCopyWhoseRewindWasInterruptedHasNoPositionAndIsReplaced() throws Exception {
         Node a = new Node("node-a");
         Node b = new Node("node-b");
