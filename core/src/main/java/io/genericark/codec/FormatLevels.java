@@ -52,7 +52,7 @@ public final class FormatLevels {
     public static final int OLDEST = ClusterState.FIRST_FORMAT_LEVEL;
 
     /** What this version reads and writes at most. */
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     /** Properties that were added to a record. The codec writes no property that has its value for {@code absent}. */
     static final List<NewProperty> PROPERTIES = List.of(

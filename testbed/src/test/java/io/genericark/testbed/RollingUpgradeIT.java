@@ -25,7 +25,8 @@ class RollingUpgradeIT {
     private static final String OLDEST = "92cf349d";
 
     private static final String RELEASE_0_2_0 = "3deca429";
-    private static final String LAST_RELEASE = "1183d30a";
+    private static final String RELEASE_0_3_0 = "1183d30a";
+    private static final String LAST_RELEASE = "d8bd0faf";
 
     @TempDir
     private Path directory;
@@ -63,8 +64,17 @@ class RollingUpgradeIT {
     @Test
     @Tag("safety")
     void theServiceMovesOnceWhileAllNodesAreUpgradedFromTheLastRelease() throws Exception {
-        var released = Optional.of(
-                EarlierBuild.classPath(LAST_RELEASE, Files.createDirectories(directory.resolve("earlier"))));
+        upgradeFrom(LAST_RELEASE);
+    }
+
+    @Test
+    void theServiceMovesOnceWhileAllNodesAreUpgradedFromTheReleaseBeforeTheLast() throws Exception {
+        upgradeFrom(RELEASE_0_3_0);
+    }
+
+    private void upgradeFrom(String commit) throws Exception {
+        var released =
+                Optional.of(EarlierBuild.classPath(commit, Files.createDirectories(directory.resolve("earlier"))));
         try (var cluster = new TestCluster(directory.resolve("cluster"))) {
             cluster.nodes().forEach(node -> node.run(released));
             cluster.heal();

@@ -95,7 +95,9 @@ public enum Feature {
     STATE_LIMITS(7),
     /** A planned move stops nothing before its nodes have prepared it. */
     PREPARED_MOVES(7),
-    ;
+
+// 0.5.0
+;
 
     private final int level;
 
