@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A client writes to a synchronous database while an administrator archives, backs up and works on the standbys, and servers crash, machines
- * die and the primary moves. After each fault all copies must become current without a command, and are compared row by row.
+ * die and the primary moves. After each fault all copies must become current without a command, and are compared row by row. The
+ * servers are those of a {@link DatabaseSite}, and have equal checksums at the end.
  *
  * <p>{@code -Dark.faultSeed} chooses the faults, though not their exact moments; {@code -Dark.minutes} says how long they go on.
  */
@@ -95,8 +96,11 @@ class RandomDatabaseFaultsIT {
     private static void disturb(ReplicatedDatabase database) throws Exception {
         var random = new SplittableRandom(SEED);
         var primary = compareCopies(database);
+        var rounds = 0;
         for (var end = System.nanoTime() + LENGTH.toNanos(); System.nanoTime() < end; ) {
             var next = System.nanoTime() + ROUND.toNanos();
+            database.site.connectNeighbours(primary);
+            database.site.writeEveryType(primary, rounds++);
             round(database, primary, random);
             compareCopies(database);
             TimeUnit.NANOSECONDS.sleep(next - System.nanoTime()); // only the client works meanwhile
@@ -107,9 +111,10 @@ class RandomDatabaseFaultsIT {
         assertThat(all).containsAll(database.inserts.acknowledged());
         for (var node : NODES) {
             eventually()
-                    .untilAsserted(() -> assertThat(database.servers().rows(node))
+                    .untilAsserted(() -> assertThat(database.site.checksums(node))
                             .as("%s", node)
-                            .isEqualTo(database.servers().rows(awaitCurrentCopies(database))));
+                            .isNotEmpty()
+                            .isEqualTo(database.site.checksums(awaitCurrentCopies(database))));
         }
         System.out.printf(
                 "%d rows were acknowledged; each copy has them, and %d in all%n",

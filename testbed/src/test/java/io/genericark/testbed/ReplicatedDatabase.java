@@ -30,9 +30,12 @@ abstract class ReplicatedDatabase implements AutoCloseable {
     final AcknowledgedInserts inserts;
     final ScriptCluster cluster;
     final List<NodeId> nodes;
+    final DatabaseSite site;
     private final DatabaseServers servers;
 
-    ReplicatedDatabase(ScriptCluster cluster, List<NodeId> nodes, Tag tag, DatabaseServers servers) throws IOException {
+    ReplicatedDatabase(ScriptCluster cluster, List<NodeId> nodes, Tag tag, DatabaseServers servers, DatabaseSite site)
+            throws IOException {
+        this.site = site;
         this.cluster = cluster;
         this.nodes = nodes;
         this.tag = tag;
@@ -59,6 +62,7 @@ abstract class ReplicatedDatabase implements AutoCloseable {
 
     void begin() throws Exception {
         servers.createTable(A);
+        site.harden(A);
         inserts.begin();
         inserts.awaitMore();
         servers.backUp(A);
@@ -185,7 +189,8 @@ abstract class ReplicatedDatabase implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (servers;
-                links) {
+                links;
+                site) {
             inserts.end();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

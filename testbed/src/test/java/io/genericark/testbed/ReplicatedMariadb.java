@@ -14,7 +14,7 @@ final class ReplicatedMariadb extends ReplicatedDatabase {
     private final MariadbServers servers;
 
     ReplicatedMariadb(ScriptCluster cluster, List<NodeId> nodes, Tag tag, MariadbServers servers) throws IOException {
-        super(cluster, nodes, tag, servers);
+        super(cluster, nodes, tag, servers, new MariadbSite(servers));
         this.servers = servers;
     }
 

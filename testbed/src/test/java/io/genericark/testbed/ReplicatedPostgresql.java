@@ -22,7 +22,7 @@ final class ReplicatedPostgresql extends ReplicatedDatabase {
 
     private ReplicatedPostgresql(ScriptCluster cluster, List<NodeId> nodes, Tag tag, PostgresServers servers)
             throws IOException {
-        super(cluster, nodes, tag, servers);
+        super(cluster, nodes, tag, servers, new PostgresqlSite(servers));
         this.servers = servers;
     }
 
