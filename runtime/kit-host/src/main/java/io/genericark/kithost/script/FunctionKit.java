@@ -169,6 +169,10 @@ public final class FunctionKit extends ScriptKit implements Plannable, Preflight
         file.warmUp();
     }
 
+    boolean runs(ScriptFile script) {
+        return file.equals(script);
+    }
+
     boolean runsOn(PolyglotEngine.Language language) {
         return switch (file) {
             case JavaScriptFile _ -> language == PolyglotEngine.Language.JAVASCRIPT;

@@ -20,18 +20,17 @@ final class GraalPythonFile implements ScriptFile {
 
     private final Path path;
     private final Path root;
-    private final PythonContexts contexts;
     private final Deque<PythonContexts.Warm> idle = new ConcurrentLinkedDeque<>();
+    private volatile boolean isClosed;
 
     /**
      * Does not read the file yet.
      *
      * @param root the directory from which it may import
      */
-    GraalPythonFile(Path path, Path root, PythonContexts contexts) {
+    GraalPythonFile(Path path, Path root) {
         this.path = path;
         this.root = root;
-        this.contexts = contexts;
         PythonContexts.SHARED.clearAtStop(idle);
     }
 
@@ -64,7 +63,7 @@ final class GraalPythonFile implements ScriptFile {
             throws KitException {
         try (var _ = PythonContexts.SHARED.use()) {
             PythonContexts.Warm waiting = idle.poll();
-            PythonContexts.Warm warm = waiting == null ? contexts.take(limits.start()) : waiting;
+            PythonContexts.Warm warm = waiting == null ? PythonContexts.SPARES.take(limits.start()) : waiting;
             boolean usable = false;
             try {
                 String answer = warm.use(console, path, root, limits, use);
@@ -76,7 +75,18 @@ final class GraalPythonFile implements ScriptFile {
                 } else {
                     warm.discard();
                 }
+                if (isClosed) {
+                    close();
+                }
             }
+        }
+    }
+
+    /** Closes its contexts, and each one that is in use when its call ends. An action that still has the kit can go on calling it. */
+    void close() {
+        isClosed = true;
+        for (PythonContexts.Warm warm = idle.poll(); warm != null; warm = idle.poll()) {
+            warm.discard();
         }
     }
 }

@@ -141,6 +141,7 @@ public final class KeptKit {
             if (kit == null) {
                 Path scripts = directory.resolve(SCRIPTS);
                 LoadedScript loaded = loader.load(scripts.resolve(fact("entry")), scripts, LoadedScript.Version.NONE);
+                loader.closeAllBut(loaded.kit().map(FoundKit::kit).stream().toList());
                 kit = loaded.kit()
                         .map(FoundKit::kit)
                         .orElseThrow(() -> new KitException(
@@ -153,6 +154,11 @@ public final class KeptKit {
         } finally {
             loading.unlock();
         }
+    }
+
+    /** No resource is in service with it any more. */
+    void close() {
+        loader.closeAllBut(List.of());
     }
 
     private RecoveryKit loadJar() throws KitException {

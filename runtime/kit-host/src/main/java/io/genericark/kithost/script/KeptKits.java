@@ -116,6 +116,7 @@ public final class KeptKits {
     private void leave(KeptKit version, String tag) throws IOException {
         Files.deleteIfExists(user(version, tag));
         if (!byTag.containsValue(version)) {
+            version.close();
             Snapshots.delete(version.directory());
         }
     }

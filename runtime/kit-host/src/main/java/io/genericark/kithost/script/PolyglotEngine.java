@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.graalvm.polyglot.Context;
 import org.graalvm.polyglot.HostAccess;
 import org.graalvm.polyglot.PolyglotException;
+import org.graalvm.polyglot.Source;
 
 /**
  * Creates contexts of one language and runs guest code in them. Guest code cannot access Java, start threads or processes, or
@@ -90,8 +91,8 @@ final class PolyglotEngine {
             try {
                 return running.await(limits);
             } finally {
-                if (!running.thread.isAlive()) {
-                    context.close(true);
+                if (running.task.isDone()) { // otherwise it was stopped, which closes the context
+                    ScriptEngines.of(language).close(context);
                 }
             }
         }
@@ -116,6 +117,14 @@ final class PolyglotEngine {
             // inside the timeout, because reading the exception may run guest code
             throw GuestErrors.kitException(e, language);
         }
+    }
+
+    /** Closes a context on a separate thread, without waiting for code that still runs. */
+    static Thread closeLater(Language language, Context context) {
+        return Thread.ofPlatform()
+                .name("guest-close")
+                .daemon()
+                .start(() -> ScriptEngines.of(language).close(context));
     }
 
     private record Stop(String line, List<String> callStack) {}
@@ -154,7 +163,7 @@ final class PolyglotEngine {
         /** Stops the guest code, and waits until it has ended or the time is over. */
         private void end(Duration endWithin) {
             thread.interrupt(); // stops a call into the host
-            Thread closer = Thread.ofPlatform().name("guest-close").daemon().start(() -> context.close(true));
+            Thread closer = closeLater(language, context);
             long deadline = System.nanoTime() + endWithin.toNanos();
             Uninterruptibly.await(thread::join, endWithin);
             Uninterruptibly.await(closer::join, Duration.ofNanos(deadline - System.nanoTime()));
@@ -167,18 +176,29 @@ final class PolyglotEngine {
      *
      * @param console receives what the guest prints
      * @param jail the files that it can read
+     * @param preludes run in it first
      */
-    Context newContext(OutputStream console, Jail jail) {
-        Context context = Context.newBuilder(language.id)
-                .engine(ScriptEngines.of(language).started())
+    Context newContext(OutputStream console, Jail jail, Source... preludes) {
+        SharedEngine shared = ScriptEngines.of(language);
+        Context context = shared.open(Context.newBuilder(language.id)
                 .allowHostAccess(HostAccess.NONE)
                 .allowIO(jail.access())
                 .allowExperimentalOptions(true)
                 .options(language.options())
                 .out(console)
-                .err(console)
-                .build();
-        context.initialize(language.id);
-        return context;
+                .err(console));
+        boolean isReady = false;
+        try {
+            context.initialize(language.id);
+            for (Source prelude : preludes) {
+                context.eval(prelude);
+            }
+            isReady = true;
+            return context;
+        } finally {
+            if (!isReady) {
+                shared.close(context);
+            }
+        }
     }
 }

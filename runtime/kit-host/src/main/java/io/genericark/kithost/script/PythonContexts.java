@@ -27,6 +27,9 @@ final class PythonContexts {
 
     static final SharedEngine SHARED = ScriptEngines.of(PolyglotEngine.Language.PYTHON);
 
+    /** One for all kits, so that no spare context outlives a kit. */
+    static final PythonContexts SPARES = new PythonContexts();
+
     private static final Logger LOG = LoggerFactory.getLogger(PythonContexts.class);
     private static final Source PRELUDE = Source.newBuilder("python", GuestCode.text("prelude.py"), "prelude.py")
             .buildLiteral();
@@ -41,7 +44,7 @@ final class PythonContexts {
     private int making; // both guarded by this
     private int waiting;
 
-    PythonContexts() {
+    private PythonContexts() {
         SHARED.clearAtStop(ready);
     }
 
@@ -90,10 +93,7 @@ final class PythonContexts {
     private Warm make() {
         Console console = new Console();
         Jail jail = new Jail();
-        Context context = engine.newContext(console, jail);
-        context.eval(PRELUDE);
-        context.eval(SANDBOX);
-        return new Warm(context, console, jail);
+        return new Warm(engine.newContext(console, jail, PRELUDE, SANDBOX), console, jail);
     }
 
     private static KitException notYet(String why, @Nullable Throwable cause) {
@@ -144,7 +144,7 @@ final class PythonContexts {
 
         /** Closes it on a separate thread, without waiting for code that still runs. */
         void discard() {
-            Thread.ofPlatform().name("guest-close").daemon().start(() -> context.close(true));
+            PolyglotEngine.closeLater(PolyglotEngine.Language.PYTHON, context);
         }
     }
 

@@ -260,8 +260,12 @@ public final class ScriptKits {
         }
         again = loaded.values().stream().anyMatch(LoadedScript::undecided) ? again.next() : Again.NEVER;
         synchronized (snapshots) {
-            if (scan == current) {
+            if (scan == current) { // a newer scan may be loading files; its refresh closes the old ones
                 scan = null;
+                loader.closeAllBut(loaded.values().stream()
+                        .flatMap(script -> script.kit().stream())
+                        .map(FoundKit::kit)
+                        .toList());
             }
             snapshots.keep(loaded.values().stream().map(LoadedScript::copy).toList());
         }

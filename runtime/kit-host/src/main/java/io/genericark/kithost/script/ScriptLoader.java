@@ -14,12 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the entries of a scripts directory: files of functions from a copy, executables from the original. Thread-safe;
@@ -37,7 +39,7 @@ final class ScriptLoader {
     private final Path directory;
     private final Children children;
     private final Python python;
-    private @Nullable PythonContexts contexts;
+    private final Set<GraalPythonFile> open = ConcurrentHashMap.newKeySet();
 
     /** For a scripts directory. */
     ScriptLoader(Path directory, Children children, Python python) {
@@ -176,9 +178,22 @@ final class ScriptLoader {
         if (language.equals(JAVASCRIPT)) {
             return new JavaScriptFile(file, copy);
         }
-        return !isSystemDeclared(file) && python.isGraalPy()
-                ? new GraalPythonFile(file, copy, contexts())
-                : new SystemPythonFile(Python.interpreter(), file, copy, children);
+        if (isSystemDeclared(file) || !python.isGraalPy()) {
+            return new SystemPythonFile(Python.interpreter(), file, copy, children);
+        }
+        GraalPythonFile sandboxed = new GraalPythonFile(file, copy);
+        open.add(sandboxed);
+        return sandboxed;
+    }
+
+    /** Closes the contexts of all files that it has read and that none of these kits runs: replaced, deleted and refused ones, and helpers. */
+    void closeAllBut(Collection<RecoveryKit> inUse) {
+        for (GraalPythonFile file : open) {
+            if (inUse.stream().noneMatch(kit -> kit instanceof FunctionKit script && script.runs(file))) {
+                open.remove(file);
+                file.close();
+            }
+        }
     }
 
     private static boolean isSystemDeclared(Path file) {
@@ -187,13 +202,6 @@ final class ScriptLoader {
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    private synchronized PythonContexts contexts() {
-        if (contexts == null) {
-            contexts = new PythonContexts();
-        }
-        return contexts;
     }
 
     private static String name(Path file) {

@@ -1,16 +1,25 @@
 package io.genericark.kithost.script;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.graalvm.polyglot.Context;
 import org.graalvm.polyglot.Engine;
 import org.jspecify.annotations.Nullable;
 
-/** The GraalVM engine of one language. It starts on demand, also after it was stopped, and never stops during a {@link Use}. Thread-safe. */
+/**
+ * The GraalVM engine of one language. It starts on demand, also after it was stopped, and never stops during a {@link Use}.
+ *
+ * <p>It refers to each context until that is closed. GraalVM closes a collected context inside the next {@code Context.build()} of any
+ * language, without cancelling it, and a Python context that has imported {@code threading} then blocks for ever. Thread-safe.
+ */
 final class SharedEngine {
     private final String language;
     private final Set<Queue<?>> pools = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<Context> open = ConcurrentHashMap.newKeySet();
     private final Object starting = new Object(); // a start takes seconds, and a new use must not wait for it
     private volatile @Nullable Engine engine;
     private int uses;
@@ -37,7 +46,23 @@ final class SharedEngine {
     }
 
     /** Only during a use. */
-    Engine started() {
+    Context open(Context.Builder builder) {
+        Context context = builder.engine(started()).build();
+        open.add(context);
+        return context;
+    }
+
+    /** Cancels the code that runs in a context, and waits for its end. Repeatable. */
+    void close(Context context) {
+        context.close(true);
+        open.remove(context);
+    }
+
+    int openContexts() {
+        return open.size();
+    }
+
+    private Engine started() {
         synchronized (starting) {
             Engine running = engine;
             if (running == null) {
@@ -57,14 +82,17 @@ final class SharedEngine {
 
     /** Closes the engine with its contexts if nothing has used it since the last call, and returns whether it did. Blocks. */
     boolean stopIfIdle() {
-        Engine idle = takeIfIdle();
+        Idle idle = takeIfIdle();
         if (idle != null) {
-            idle.close(true);
+            idle.engine().close(true);
+            idle.contexts().forEach(open::remove);
         }
         return idle != null;
     }
 
-    private synchronized @Nullable Engine takeIfIdle() {
+    private record Idle(Engine engine, List<Context> contexts) {}
+
+    private synchronized @Nullable Idle takeIfIdle() {
         if (uses > 0 || wasUsed) {
             wasUsed = false;
             return null;
@@ -72,6 +100,6 @@ final class SharedEngine {
         pools.forEach(Queue::clear);
         Engine idle = engine;
         engine = null;
-        return idle;
+        return idle == null ? null : new Idle(idle, List.copyOf(open));
     }
 }
