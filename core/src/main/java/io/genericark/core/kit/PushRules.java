@@ -9,8 +9,11 @@ import org.jspecify.annotations.Nullable;
  * scripts directory, and the state stays small enough for the log and its snapshots.
  */
 public final class PushRules {
-    /** The most bytes that the files of one kit may have; in Base64 that is well below the largest command of the log. */
-    public static final int LARGEST_KIT = 128 * 1024;
+    /** The most bytes that the files of one kit may have; in Base64 that is below the largest command of the log. */
+    public static final int LARGEST_KIT = 160 * 1024;
+
+    /** The same for nodes of 0.4.0 and earlier. */
+    public static final int EARLIER_LARGEST_KIT = 128 * 1024;
 
     /** The most bytes that all pushed kits may have together: every snapshot contains them, and every node has them in memory. */
     public static final int LARGEST_SUM = 1024 * 1024;
@@ -25,6 +28,11 @@ public final class PushRules {
 
     /** Why these files cannot be pushed as this kit, or null when they can. */
     public static @Nullable Message problem(String kit, List<PushedFile> files) {
+        return problem(kit, files, LARGEST_KIT);
+    }
+
+    /** The same, for a kit that may have this many bytes. */
+    public static @Nullable Message problem(String kit, List<PushedFile> files, int mostBytes) {
         if (!kit.matches(NAME)) {
             return Message.of("'{}' is not a kit name: letters, digits, '.', '_' and '-'", kit);
         }
@@ -44,12 +52,12 @@ public final class PushRules {
             }
         }
         var bytes = files.stream().mapToLong(PushedFile::bytes).sum();
-        return bytes > LARGEST_KIT
+        return bytes > mostBytes
                 ? Message.of(
                         "kit {} has {} bytes; at most {} can be pushed. Copy larger files by other means",
                         kit,
                         bytes,
-                        LARGEST_KIT)
+                        mostBytes)
                 : null;
     }
 

@@ -7,6 +7,7 @@ import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Membership;
+import io.genericark.core.state.Feature;
 import java.util.TreeMap;
 
 /** Distributes kits to nodes. Each node writes a push once; later changes on a node are that node's own. */
@@ -14,7 +15,8 @@ final class PushCommands {
     private PushCommands() {}
 
     static void push(ClusterTransaction tx, Command.PushKit c) {
-        var problem = PushRules.problem(c.name(), c.files());
+        var mostBytes = tx.has(Feature.LARGER_KITS) ? PushRules.LARGEST_KIT : PushRules.EARLIER_LARGEST_KIT;
+        var problem = PushRules.problem(c.name(), c.files(), mostBytes);
         if (problem != null) {
             throw RejectedException.because(problem);
         }

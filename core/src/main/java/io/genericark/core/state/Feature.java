@@ -96,8 +96,11 @@ public enum Feature {
     /** A planned move stops nothing before its nodes have prepared it. */
     PREPARED_MOVES(7),
 
-// 0.5.0
-;
+    // 0.5.0
+
+    /** A pushed kit may have 160 KiB instead of 128. */
+    LARGER_KITS(8),
+    ;
 
     private final int level;
 

@@ -11,6 +11,7 @@ import io.genericark.core.kit.PushRules;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.NodeRole;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,6 @@ class PushCommandsTest {
         refused(push("web"), "0 files");
         refused(push("web", file("a.js", 8), file("a.js", 8)), "listed twice");
         refused(push("../web", file("web.js", 8)), "is not a kit name");
-        refused(push("web", file("web.js", PushRules.LARGEST_KIT + 1)), "at most " + PushRules.LARGEST_KIT);
         refused(
                 apply(new Command.PushKit(
                         "web", A, new TreeSet<>(List.of(new NodeId("z"))), List.of(file("web.js", 8)))),
@@ -63,9 +63,26 @@ class PushCommandsTest {
     }
 
     @Test
+    void aKitMayBeLargerOnceNoNodeHasTheEarlierLimit() {
+        var largest = file("web.js", PushRules.LARGEST_KIT);
+        refused(push("web", largest), "at most " + PushRules.EARLIER_LARGEST_KIT);
+
+        state = ClusterState.EMPTY;
+        apply(new Command.Form(
+                "test",
+                Timing.DEFAULT,
+                new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER)),
+                0,
+                Feature.LARGER_KITS.level()));
+
+        assertThat(push("web", largest).refusal()).isNull();
+        refused(push("web", file("web.js", PushRules.LARGEST_KIT + 1)), "at most " + PushRules.LARGEST_KIT);
+    }
+
+    @Test
     void allPushedKitsTogetherAreBounded() {
-        for (var i = 0; i < PushRules.LARGEST_SUM / PushRules.LARGEST_KIT; i++) {
-            assertThat(push("kit" + i, file("kit" + i + ".js", PushRules.LARGEST_KIT))
+        for (var i = 0; i < 8; i++) {
+            assertThat(push("kit" + i, file("kit" + i + ".js", PushRules.LARGEST_SUM / 8))
                             .refusal())
                     .isNull();
         }
