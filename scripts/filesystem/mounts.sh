@@ -1,13 +1,12 @@
 # shellcheck shell=bash disable=SC2034
-# The mount table, and unmounting. Sourced by every action. Needs no parameters, and never waits for a file system that hangs.
+# Mount tables, and the kernel's other tables. Sourced by every action. Needs no parameters, and never waits for a file system that hangs.
 export LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
 tag=${2:-}
 
-# For letgo, which gets no parameters: the directory, and in a second line the device mapper's name of the logical volume.
-note=/run/ark-filesystem/$tag
+run_directory=/run/ark-filesystem
 # Held by the processes that check and unmount. One that hangs in the kernel cannot be killed, and keeps its lock.
-check_lock=/run/ark-filesystem/.${tag//\//%}.check
-umount_lock=/run/ark-filesystem/.${tag//\//%}.umount
+check_lock=$run_directory/.${tag//\//%}.check
+umount_lock=$run_directory/.${tag//\//%}.umount
 
 readonly TIMED_OUT=137
 
@@ -29,50 +28,61 @@ within() {
   return "${status:-$TIMED_OUT}"
 }
 
-# Sets source, kind and flags of what is mounted on a directory; the last mount of several is on top.
+# is_within PATH DIRECTORY
+is_within() { [[ $1/ = "$2"/* ]]; }
+
+# unescape VARIABLE TEXT: the kernel writes blanks and backslashes in octal.
+unescape() { printf -v "$1" %b "${2//\\/\\0}"; }
+
+# Reads the mounts that a process sees into arrays whose index is the id of a mount. The mount point / is the empty string.
+read_table() {
+  local - IFS=' ' line lines=() fields id
+  set -f
+  numbers=() roots=() points=() kinds=() sources=() settings=() parents=() children=() tops=()
+  mapfile -t lines 2>/dev/null <"/proc/$1/mountinfo"
+  # shellcheck disable=SC2206
+  for line in "${lines[@]}"; do
+    fields=($line) id=${line%% *} line=${line#* - }
+    parents[id]=${fields[1]} numbers[id]=${fields[2]} roots[id]=${fields[3]} settings[id]=${fields[5]},${fields[-1]} kinds[id]=${line%% *}
+    unescape "points[$id]" "${fields[4]%/}"
+    unescape "sources[$id]" "${fields[-2]}"
+  done
+  for id in "${!parents[@]}"; do
+    if [[ ${parents[id]} != "$id" && -n ${parents[parents[id]]} ]]; then children[parents[id]]+=" $id"; else tops+=("$id"); fi
+  done
+}
+
+# After read_table: sets top to the mount that a path leads to. As in the kernel's walk, the first mount point on the way hides later ones.
+resolve() {
+  local id next candidates=${tops[*]}
+  top=''
+  while :; do
+    next=''
+    for id in $candidates; do
+      [[ -z $top || -n ${points[id]} ]] || continue # a walk begins below what is mounted over /
+      is_within "$1" "${points[id]}" && [[ -z $next || ${#points[id]} -lt ${#points[next]} ]] && next=$id
+    done
+    [ -n "$next" ] || return 0
+    top=$next candidates=${children[next]}
+  done
+}
+
+# Sets top, source, kind and flags of what is mounted on a directory. If another mount hides it, that is the mount point in cover.
 find_mount() {
-  local wanted=${1//\\/\\134} line fields
-  wanted=${wanted// /\\040} # as the kernel writes it
-  wanted=${wanted//$'\t'/\\011} source='' kind='' flags=''
-  while read -r line; do
-    read -ra fields <<<"${line% - *}"
-    [ "${fields[4]}" = "$wanted" ] || continue
-    flags=${fields[5]}
-    read -ra fields <<<"${line##* - }"
-    kind=${fields[0]} flags=$flags,${fields[2]}
-    printf -v source %b "${fields[1]//\\/\\0}"
-  done </proc/self/mountinfo
-  [ -n "$kind" ]
+  local id
+  source='' kind='' flags='' cover=''
+  read_table self
+  resolve "$1"
+  if [[ -z $top || ${points[top]} != "$1" ]]; then
+    for id in "${!points[@]}"; do
+      [ "${points[id]}" = "$1" ] && cover=${cover:-${points[top]:-/}} top=$id
+    done
+    [ -n "$cover" ] || return 1
+  fi
+  source=${sources[top]} kind=${kinds[top]} flags=${settings[top]}
 }
 
 is_remote() { [[ $1 =~ ^(nfs|nfs4|efs|cifs|smb3)$ ]]; }
-
-# Sets pids to the processes that have a file, a directory or a program below a directory in use, of this mount namespace only.
-find_users() {
-  local pid
-  mapfile -t pids < <(
-    {
-      find /proc/[0-9]*/cwd /proc/[0-9]*/root /proc/[0-9]*/fd -maxdepth 1 -type l \
-        \( -lname "${1//[][*?\\]/?}" -o -lname "${1//[][*?\\]/?}/*" \) 2>/dev/null
-      grep -lsF " $1/" /proc/[0-9]*/maps
-    } | while IFS=/ read -r _ _ pid _; do
-      [ "/proc/$pid/ns/mnt" -ef /proc/self/ns/mnt ] && [ "$pid" != $$ ] && echo "$pid"
-    done | sort -nu
-  )
-}
-
-# signal_users SIGNAL DIRECTORY
-signal_users() {
-  find_users "$2"
-  [ ${#pids[@]} = 0 ] || kill -s "$1" "${pids[@]}" 2>/dev/null
-}
-
-# unmount SECONDS DIRECTORY [OPTION...], after find_mount. With -c and -i, umount asks no server.
-unmount() {
-  local how=(-c "${@:3}")
-  is_remote "$kind" && how+=(-i)
-  within "$1" flock -F "$umount_lock" umount "${how[@]}" -- "$2"
-}
 
 # The kernel takes a file system out of the mount table first, and writes its data afterwards. So it is released only when umount has ended.
 is_unmounting() { [ -e "$umount_lock" ] && ! flock -n "$umount_lock" true; }

@@ -171,7 +171,7 @@ reserve_used() {
 reserve() {
   local disk lock
   for disk in "${disks[@]}"; do
-    exec {lock}>"${check_lock%/*}/.${disk##*/}.disk" && flock "$lock" || exit 1
+    exec {lock}>"$run_directory/.${disk##*/}.disk" && flock "$lock" || exit 1
     must_read_keys "$disk"
     within "$patience" lsblk --noheadings --output MOUNTPOINT "$disk" || fail "the mounts of $disk cannot be listed: $said"
     if [[ $said = *[![:space:]]* ]]; then reserve_used "$disk"; else reserve_unused "$disk"; fi

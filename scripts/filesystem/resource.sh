@@ -1,8 +1,9 @@
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034 source-path=SCRIPTDIR
 # The parameters of the resource, and what follows from them. Sourced by every action except letgo.
 here=${BASH_SOURCE[0]%/*}
-# shellcheck source-path=SCRIPTDIR
 . "$here/mounts.sh"
+. "$here/note.sh"
+. "$here/holders.sh"
 
 device=$ARK_PARAM_DEVICE type=${ARK_PARAM_TYPE:-auto} options=${ARK_PARAM_OPTIONS:-} target=${ARK_PARAM_ISCSI_TARGET:-}
 directory=$ARK_PARAM_DIRECTORY
@@ -49,7 +50,7 @@ find_block() {
 is_ours() {
   local block=$device member path=/
   if [ "$type" = bind ]; then
-    within "$1" test "$device" -ef "$directory"
+    [ -n "$cover" ] || within "$1" test "$device" -ef "$directory" # a hidden one cannot be compared
     return
   elif [ "$type" = efs ]; then # the mount helper mounts its proxy on 127.0.0.1, an address, or the file system's DNS name
     [[ $device = *:/* ]] && path=/${device#*:/}
@@ -69,6 +70,34 @@ is_ours() {
   return 1
 }
 
+# Sets disk to the block device, or to nothing if this node has none. Returns TIMED_OUT if that is not known.
+find_disk() {
+  local block
+  disk=''
+  [ "$type" != bind ] || return 0
+  find_block
+  case $? in
+    0) disk=$block ;;
+    "$TIMED_OUT") return "$TIMED_OUT" ;;
+  esac
+}
+
+# Sets claim, disk and identity from the note, if that is about this directory.
+recall() {
+  local wanted=$directory directory='' mapping=''
+  read_note && [ "$directory" = "$wanted" ] && return
+  claim='' disk='' identity=''
+  return 1
+}
+
+# After find_mount: notes that the mount on the directory is the resource's.
+take_mount() {
+  claim=taken identity="${numbers[top]} ${roots[top]}"
+  find_disk
+  [[ -n $disk || $type = bind || ! -b $source ]] || disk=$source
+  write_note
+}
+
 is_active() { mapped "$mapping" >/dev/null; }
 
 # Sets sessions and connected: how many sessions this node has with the iSCSI target, and how many of them work.
@@ -85,6 +114,6 @@ count_sessions() {
 
 # Runs probe for at most $1 seconds. Only one runs at a time, so that a hung disk does not collect processes.
 probe() {
-  mkdir -p "${check_lock%/*}" || exit 1
+  mkdir -p "$run_directory" || exit 1
   within "$1" flock -F "$check_lock" "$here/probe" -t "$tag"
 }

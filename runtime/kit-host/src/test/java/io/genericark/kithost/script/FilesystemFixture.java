@@ -1,0 +1,81 @@
+package io.genericark.kithost.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.kithost.script.KitFiles.Ending;
+import io.genericark.testing.LoopDevice;
+import io.genericark.testing.MountNamespace;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A machine with an ext4 disk, and the resource {@code data} for it, which is not mounted yet. */
+@Tag("ci")
+@SuppressWarnings("NullAway.Init") // set before each test
+abstract class FilesystemFixture {
+    static final Ending FINE = new Ending(0, "");
+
+    /** Swap files and loop devices outlast the namespace of a test that has failed. */
+    private static final String CLEAN_UP = """
+            if [ -e "$1/swap" ]; then swapoff "$1/swap"; fi
+            if [ -e "$1/image" ]; then losetup -n -O NAME -j "$1/image" | xargs -r losetup -d; fi
+            """;
+
+    private final List<LoopDevice> disks = new ArrayList<>();
+
+    @TempDir
+    Path scratch;
+
+    MountNamespace machine;
+    LoopDevice disk;
+    Path directory;
+    KitFiles data;
+
+    @BeforeEach
+    final void makeMachine() throws Exception {
+        machine = new MountNamespace();
+        disk = newDisk("ext4");
+        directory = scratch.resolve("the data");
+        data = resource("data", disk, directory);
+    }
+
+    @AfterEach
+    final void removeMachine() throws Exception {
+        machine.run(CLEAN_UP, directory);
+        machine.close();
+        for (LoopDevice each : disks) {
+            each.close();
+        }
+    }
+
+    final LoopDevice newDisk(String type) throws Exception {
+        Path image = scratch.resolve("image-" + disks.size());
+        machine.run("truncate -s 320M \"$1\"; \"mkfs.$2\" -q \"$1\"", image, type); // sparse; xfs needs 300 MB
+        disks.add(LoopDevice.on(image));
+        return disks.getLast();
+    }
+
+    final KitFiles resource(String tag, Object device, Path where) {
+        return new KitFiles(tag, Map.of("device", device.toString(), "directory", where.toString()), machine.enter());
+    }
+
+    final boolean isMounted(Path where) throws Exception {
+        return machine.run("cat /proc/self/mountinfo")
+                .contains(" " + where.toString().replace(" ", "\\040") + " ");
+    }
+
+    static void succeeds(KitFiles resource, String action) throws Exception {
+        assertThat(resource.run(action)).as(action).isEqualTo(FINE);
+    }
+
+    static void fails(KitFiles resource, String action, String... parts) throws Exception {
+        Ending ending = resource.run(action, Map.of("ARK_ACTION", action));
+        assertThat(ending.said()).as(action).contains(parts);
+        assertThat(ending.exitCode()).as(action).isOne();
+    }
+}

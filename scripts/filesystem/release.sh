@@ -1,0 +1,124 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Releases what the note names, for remove and letgo. Sourced after holders.sh.
+#
+# Each round reads the kernel's tables anew, so it does not matter what an earlier or a concurrent release has done. A disk is released
+# when it can be opened exclusively, whatever the tables say.
+
+hangs="$directory is not released yet: the kernel is waiting for its disk or server, and may still write. Next: dmesg"
+
+# Sets left to the seconds that one program may take; 0, without a limit, if there is no deadline.
+time_left() { left=$((deadline == 0 ? 0 : deadline > SECONDS ? deadline - SECONDS : 1)); }
+
+# in_view VIEW PATH PROGRAM...: runs a program of this machine on a path of that namespace. Nothing of a container's own is executed.
+in_view() {
+  local enter=() path=$2
+  [ "$1" = self ] || enter=(nsenter "--mount=/proc/$1/ns/mnt" --root=/ "--wd=/proc/$1/root") path=.$2
+  time_left
+  within "$left" flock -F "$umount_lock" "${enter[@]}" "${@:3}" --no-canonicalize "$path"
+  case $? in
+    0) ;;
+    "$TIMED_OUT") fail "$hangs" ;;
+    *) why=$said && return 1 ;;
+  esac
+}
+
+# After read_table: whether the mount point of a mount leads to it.
+is_reachable() { [ -n "${points[$1]}" ] && resolve "${points[$1]}" && [ "$top" = "$1" ]; }
+
+# Unmounts what is held in one namespace. With -i, umount asks no server.
+unmount_in() {
+  local id how
+  find_held "$1"
+  for id in "${held[@]}"; do # an unmount below a bound tree, such as a chroot's /dev, would propagate to the original
+    [ -n "${children[id]}" ] && ! is_of_disk "$id" && is_reachable "$id" && { in_view "$1" "${points[id]}" mount --make-rprivate || return; }
+  done
+  for id in "${held[@]}"; do
+    is_reachable "$id" || continue
+    how=()
+    is_remote "${kinds[id]}" && how=(-i "${force[@]}")
+    [ "$1" = self ] || how=(-i -n "${how[@]}")
+    in_view "$1" "${points[id]}" umount "${how[@]}" && read_table "$1"
+  done
+}
+
+# When a directory is replaced, the kernel detaches what any namespace has mounted on it. That reaches copies which umount cannot: those
+# that are hidden, locked in a user namespace, or in a namespace without a process. It works only for an empty directory. It is not done
+# while a namespace has something else mounted there.
+replace_directory() {
+  local pid id
+  find_mount "$directory" && return
+  for pid in "${!residents[@]}"; do
+    find_held "$pid"
+    for id in "${!points[@]}"; do
+      [[ ${points[id]} = "$directory" && " ${held[*]} " != *" $id "* ]] && return
+    done
+  done
+  # shellcheck disable=SC2016
+  within 5 bash -c '[ -z "$(ls -A -- "$0")" ] && twin=$(mktemp -d -- "$0.XXXXXX") || exit
+    cp -aT -- "$0" "$twin" && mv -T -- "$twin" "$0" || rmdir -- "$twin"' "$directory"
+}
+
+is_released() {
+  find_scope
+  if [ "$scope" = disk ]; then
+    time_left
+    is_busy "$left"
+    case $? in
+      0) return 1 ;;
+      1) return 0 ;;
+      *) fail "$disk may still be in use: it cannot be opened: ${said:-no answer}. Next: dmesg" ;;
+    esac
+  fi
+  [ "$claim" != refused ] || return 0
+  find_held self
+  ((${#held[@]} == 0)) || return 1
+  find_views
+  find_users
+  ((${#pids[@]} == 0))
+}
+
+# One attempt, after find_scope. A process that uses nothing keeps running, and only loses its copy of the mounts.
+release_round() {
+  local each
+  find_devices
+  find_views
+  find_users
+  ((${#pids[@]} == 0)) || kill -s "$signal" "${pids[@]}" 2>/dev/null
+  time_left
+  for each in "${swaps[@]}"; do within "$left" swapoff -- "$each" || why=$said; done
+  for each in "${loops[@]}"; do within "$left" losetup --detach "$each" || why=$said; done # takes effect at its last close
+  unmount_in self
+  ((${#pids[@]} == 0)) || return 0
+  for each in "${views[@]:1}"; do unmount_in "$each"; done
+}
+
+# Sets problem to what is left, and why.
+explain() {
+  describe_holders
+  problem="${disk:-$directory} is still in use: $holders${why:+ (${why%.})}. Next: $next"
+}
+
+# release GRACE PATIENCE DEADLINE, in seconds: users are killed after the grace, and it gives up after the patience. A program that
+# waits for the disk may go on until the deadline; 0 is none. Sets problem and fails if something is left.
+release() {
+  local start=$SECONDS deadline=$(($3 == 0 ? 0 : SECONDS + $3)) round=0 signal=TERM force=() why='' each
+  mkdir -p "$run_directory" || exit 1
+  if [ "$claim" = refused ]; then
+    is_released || { explain && return 1; }
+    return 0
+  fi
+  (($1 > 0)) || signal=KILL force=(-f) # aborts calls to a server that does not answer
+  find_scope
+  unmount_in self # usually that is all
+  until is_released; do
+    ((round < 4 || SECONDS - start <= $2)) || { explain && return 1; }
+    ((round < 2)) || sleep 0.1
+    ((SECONDS - start <= $1)) || signal=KILL
+    ((SECONDS - start <= $1 + 1)) || force=(-f)
+    [ "$scope" = disk ] && ((round > 0 && ${#pids[@]} == 0)) && replace_directory
+    release_round
+    round=$((round + 1))
+  done
+  [ "$scope" = disk ] || for each in "${views[@]:1}"; do unmount_in "$each"; done # idle copies; one that stays writes nothing
+  return 0
+}
