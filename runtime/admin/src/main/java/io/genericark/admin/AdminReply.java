@@ -307,11 +307,50 @@ public sealed interface AdminReply {
             long removeTimeoutMillis,
             long checkTimeoutMillis,
             long recoverTimeoutMillis,
-            long releaseMillis) {
+            long releaseMillis,
+            List<Guess> guesses) {
         public Kit {
+            guesses = guesses == null ? List.of() : List.copyOf(guesses); // a node of 0.4.0 sends none
             abilities = List.copyOf(abilities);
             needs = List.copyOf(needs);
             parameters = List.copyOf(parameters);
+        }
+
+        /** A kit about which nothing was guessed. */
+        public Kit(
+                String name,
+                String version,
+                String summary,
+                String source,
+                List<String> abilities,
+                List<String> needs,
+                List<Parameter> parameters,
+                long restoreTimeoutMillis,
+                long removeTimeoutMillis,
+                long checkTimeoutMillis,
+                long recoverTimeoutMillis,
+                long releaseMillis) {
+            this(
+                    name,
+                    version,
+                    summary,
+                    source,
+                    abilities,
+                    needs,
+                    parameters,
+                    restoreTimeoutMillis,
+                    removeTimeoutMillis,
+                    checkTimeoutMillis,
+                    recoverTimeoutMillis,
+                    releaseMillis,
+                    List.of());
+        }
+    }
+
+    /** The default of a declaration that a kit lacks, and the code that has decided it; {@code line} is 0 for a whole file. */
+    record Guess(String file, int line, String text, String next) {
+        public String sentence() {
+            return file + (line == 0 ? "" : ":" + line) + ": " + text + ". Next: " + next;
         }
     }
 

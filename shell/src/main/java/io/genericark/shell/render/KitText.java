@@ -93,6 +93,8 @@ public final class KitText {
                         ? page.say("only the four actions")
                         : String.join(" ", kit.abilities()).toLowerCase(Locale.ROOT),
                 kit.needs().isEmpty() ? page.say("not restricted") : String.join(" ", kit.needs()));
-        return kit.name() + " " + kit.version() + ": " + kit.summary() + "\n" + details + "\n";
+        var text = new StringBuilder(kit.name() + " " + kit.version() + ": " + kit.summary() + "\n" + details + "\n");
+        kit.guesses().forEach(guess -> text.append(page.marked(Tone.QUIET, page.relay(guess.sentence()))));
+        return text.toString();
     }
 }

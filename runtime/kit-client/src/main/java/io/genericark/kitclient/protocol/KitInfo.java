@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param needs the functions of the host that it may use; empty when it is not restricted
  * @param policy the IAM policy that it needs, as JSON; empty for a kit that does not use AWS
  * @param findings mistakes in its jar that do not keep it from loading
+ * @param guesses the defaults that its code has decided
  */
 public record KitInfo(
         KitDescriptor descriptor,
@@ -26,8 +27,9 @@ public record KitInfo(
         String hash,
         List<String> needs,
         String policy,
-        List<Preflight.Finding> findings) {
-    /** A kit without findings. */
+        List<Preflight.Finding> findings,
+        List<Guess> guesses) {
+    /** A kit without findings and guesses. */
     public KitInfo(
             KitDescriptor descriptor,
             SortedSet<Ability> abilities,
@@ -35,11 +37,12 @@ public record KitInfo(
             String hash,
             List<String> needs,
             String policy) {
-        this(descriptor, abilities, source, hash, needs, policy, List.of());
+        this(descriptor, abilities, source, hash, needs, policy, List.of(), List.of());
     }
 
     public KitInfo {
         findings = List.copyOf(findings);
+        guesses = List.copyOf(guesses);
         needs = List.copyOf(needs);
         abilities = Collections.unmodifiableSortedSet(new TreeSet<>(abilities));
     }

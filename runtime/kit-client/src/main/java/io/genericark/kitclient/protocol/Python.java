@@ -1,6 +1,7 @@
 package io.genericark.kitclient.protocol;
 
 import io.genericark.process.Platform;
+import io.genericark.text.SourceCode;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ public enum Python {
     private static final String GRAALPY_CLASS = "com/oracle/graal/python/PythonLanguage.class";
 
     private static final Pattern DECLARED =
-            Pattern.compile("(?m)^[^#\\n]*?(['\"]python['\"]\\s*:|[(,]\\s*python\\s*=)\\s*['\"]system['\"]");
+            Pattern.compile("(['\"]python['\"]\\s*:|[(,]\\s*python\\s*=)\\s*['\"]system['\"]");
 
     /** How a kit gets files, sockets, processes and installed packages. */
     public static final String DECLARE_SYSTEM = "add 'python': 'system' to kit";
@@ -71,8 +72,9 @@ public enum Python {
                         new IllegalArgumentException("this file needs python3, which is not in PATH; install it"));
     }
 
-    /** Whether the text of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */
+    /** Whether the code of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */
     public static boolean isSystemDeclaredIn(String text) {
-        return DECLARED.matcher(text).find();
+        return DECLARED.matcher(SourceCode.of(SourceCode.Language.PYTHON, text).text())
+                .find();
     }
 }

@@ -1,9 +1,11 @@
 package io.genericark.kithost.host;
 
+import io.genericark.api.Ability;
 import io.genericark.api.KitException;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.plugins.PluginDirectories;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.IgnoredScript;
 import io.genericark.kitclient.protocol.KitInfo;
@@ -16,6 +18,7 @@ import io.genericark.kithost.calls.HasNeeds;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.kithost.jar.JarKits;
+import io.genericark.kithost.script.ExecutableKit;
 import io.genericark.kithost.script.InstalledKit;
 import io.genericark.kithost.script.KeptKits;
 import io.genericark.kithost.script.ScriptKits;
@@ -28,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +57,10 @@ public final class Catalogue {
     private static final Pattern SUFFIX = Pattern.compile("\\.(js|mjs|py|sh|cmd|jar)$");
 
     private static final Duration BETWEEN_LOADS = Duration.ofSeconds(1);
+
+    /** The declarations that say whether the check is used after a remove. */
+    private static final Set<Ability> SETTLE_CHECK =
+            Set.of(Ability.CHECK_AFTER_REMOVE, Ability.NO_CHECK_AFTER_REMOVE, Ability.ADDRESS);
 
     private final Path directory;
     private final Set<String> wanted;
@@ -173,14 +181,28 @@ public final class Catalogue {
                 .isPresent();
     }
 
-    /** See {@link UndeclaredKits}. */
+    /** Whether the default of {@code checkAfterRemove} is false for this kit; see {@link UndeclaredKits}. Reads its files. */
     boolean mayStayHealthy(RecoveryKit kit) {
         String name = kit.descriptor().name();
         Optional<Path> entry =
                 isLoaded(name) ? scripts.installed(name).map(InstalledKit::entry) : scripts.entryFor(name);
         return entry.filter(Files::exists).isPresent()
-                ? UndeclaredKits.mayStayHealthy(entry.orElseThrow())
-                : UndeclaredKits.mayStayHealthy(kit);
+                ? UndeclaredKits.guess(entry.orElseThrow()).isPresent()
+                : UndeclaredKits.guess(kit, name).isPresent();
+    }
+
+    private List<Guess> guesses(FoundKit found) {
+        RecoveryKit kit = found.kit();
+        List<Guess> guesses = new ArrayList<>();
+        if (kit instanceof ExecutableKit executable) {
+            executable.guess().ifPresent(guesses::add);
+        }
+        if (kit.abilities().contains(Ability.QUICK_CHECK) && Collections.disjoint(kit.abilities(), SETTLE_CHECK)) {
+            boolean isOwnScript = scripts.installed(kit.descriptor().name()).isPresent();
+            (isOwnScript ? UndeclaredKits.guess(Path.of(found.source())) : UndeclaredKits.guess(kit, found.source()))
+                    .ifPresent(guesses::add);
+        }
+        return guesses;
     }
 
     String whyNotInstalled(String name) {
@@ -228,7 +250,8 @@ public final class Catalogue {
                         inService.hashInUse(name).orElse(only.hash()),
                         needs(only.kit()),
                         IamPolicy.of(only.kit()),
-                        jars.find(name).map(JarKits.LoadedJar::findings).orElse(List.of())));
+                        jars.find(name).map(JarKits.LoadedJar::findings).orElse(List.of()),
+                        guesses(only)));
             } else {
                 same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
             }

@@ -13,6 +13,8 @@ import io.genericark.api.LetGoStep;
 import io.genericark.api.NodeCheck;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
+import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.ChildResult;
@@ -136,11 +138,16 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
      */
     public static ExecutableKit loadFile(Path given, Children children) {
         Path file = given.toAbsolutePath().normalize();
+        if (file.toFile().length() == 0) {
+            throw new IllegalArgumentException(
+                    file
+                            + " is empty, so each action would succeed without doing anything. Next: write the script, or copy it again");
+        }
         requireInterpreter(file);
         Config config = config(description(file));
-        Verbs verbs = Verbs.of(file);
+        Verbs verbs = Verbs.of(file, config);
         return new ExecutableKit(
-                ScriptDescription.read(name(file), config),
+                ScriptDescription.read(name(file), config, Verbs.KEY),
                 ScriptDescription.abilities(
                         config,
                         abilities(action -> action.script() == KitAction.Script.ANY_FORM
@@ -233,6 +240,16 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         } else {
             output(action, result);
         }
+    }
+
+    /** Whether a kit is one file that is called with {@code start} and {@code stop}, by its declaration or by default. */
+    public static boolean isInitScript(RecoveryKit kit) {
+        return kit instanceof ExecutableKit executable && executable.verbs.isInitScript();
+    }
+
+    /** The default of {@code verbs}, for a single script that does not declare them. */
+    public Optional<Guess> guess() {
+        return verbs.guess();
     }
 
     Verbs verbs() {
@@ -334,7 +351,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     private boolean cannotTell(KitAction action, int exitCode) {
         return verbs.isInitScript()
                 ? exitCode == STATUS_UNKNOWN
-                : form == Form.ONE_FILE && exitCode == UNIMPLEMENTED && !verbs.has(action.word());
+                : form == Form.ONE_FILE && exitCode == UNIMPLEMENTED && !verbs.isCheckKnown();
     }
 
     /** A kit without {@code kit.conf} may be LifeKeeper's, whose output means nothing. */

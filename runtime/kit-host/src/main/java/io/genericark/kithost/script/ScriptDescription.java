@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Parses the description of a script: {@code kit.conf} of a directory, or the {@code kit} object in a file of functions.
@@ -76,11 +78,12 @@ final class ScriptDescription {
      * Parses a description.
      *
      * @param name the kit's name, from its file
+     * @param moreKeys those that only this form of kit has, and that the caller reads
      * @throws IllegalArgumentException when it is invalid; the message has the line and the accepted values
      */
-    static KitDescriptor read(String name, Config config) {
+    static KitDescriptor read(String name, Config config, String... moreKeys) {
         try {
-            onlyKnown(config, KEYS);
+            onlyKnown(config, Stream.concat(KEYS.stream(), Stream.of(moreKeys)).collect(Collectors.toSet()));
             if (config.hasPath("name") && !config.getString("name").equals(name)) {
                 throw new IllegalArgumentException("the kit's name is " + config.getString("name")
                         + ", but its file is called " + name + "; rename one of them, or delete the name");

@@ -46,7 +46,9 @@ final class ScriptWarnings {
     private static Optional<String> ofKit(RecoveryKit kit, Path source) {
         if (kit instanceof ExecutableKit executable && executable.verbs().areUnknown()) {
             return Optional.of("may not understand its first argument, which is restore, remove, quickCheck or recover."
-                    + " Next: handle these, or start, stop and status, in: case \"$1\" in");
+                    + " Next: handle these, or start, stop and status, in: case \"$1\" in;"
+                    + " or if it passes them on, add verbs = ark or verbs = init to "
+                    + ExecutableKit.description(source));
         }
         if (Stream.of(Ability.QUICK_CHECK, Ability.FENCE, Ability.NODE_CHECK).anyMatch(kit.abilities()::contains)) {
             return Optional.empty();

@@ -1,13 +1,12 @@
 package io.genericark.kithost.script;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.protocol.UnloadedKit;
 import io.genericark.kithost.child.Children;
 import io.genericark.kithost.files.FoundKit;
 import io.genericark.kithost.files.TreeStamp;
+import io.genericark.text.SourceCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -160,7 +159,7 @@ public final class ShippedKits {
     private static UnloadedKit describe(String name, Path entry) throws IOException {
         boolean isDirectory = Files.isDirectory(entry);
         Path description = isDirectory ? entry.resolve("kit.conf") : entry;
-        String text = Files.exists(description) ? new String(Files.readAllBytes(description), UTF_8) : "";
+        String text = Files.exists(description) ? SourceCode.read(description).text() : "";
         return new UnloadedKit(
                 name,
                 literal(text, "version"),
@@ -169,9 +168,9 @@ public final class ShippedKits {
                 ScriptLoader.shippedHash(entry));
     }
 
-    /** The string in the first line that sets this key, in HOCON, JavaScript or Python; empty if there is none. */
+    /** The string in the first line of code that sets this key, in HOCON, JavaScript or Python; empty if there is none. */
     private static String literal(String text, String key) {
-        Matcher line = Pattern.compile("(?m)^ *'?" + key + "'? *[:=] *(['\"])(.*)\\1,?$")
+        Matcher line = Pattern.compile("(?m)^ *'?" + key + "'? *[:=] *(['\"])(.*)\\1,? *$")
                 .matcher(text);
         return line.find() ? String.valueOf(line.group(2)).replace("\\'", "'") : "";
     }

@@ -1,84 +1,143 @@
 package io.genericark.kithost.script;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValue;
+import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.text.SourceCode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
- * The first arguments that a single executable understands, as far as its text shows. An init script has {@code start}, {@code stop} and
- * often {@code status} and {@code restart} in place of the names of the actions.
+ * The first arguments that a single executable gets: the names of the actions, or the verbs of an init script. The key {@code verbs} of its
+ * description says which, as {@code ark}, {@code init} or a list. Without the key, the default is guessed from the script's code.
  *
- * @param text without its comment lines; empty for a compiled program
+ * @param words those that it gets
+ * @param isCheckKnown whether it is known to have a check of its own
+ * @param areUnknown whether it is a script that reads no argument, or names no verb. It may pass them on
+ * @param guess empty if nothing was guessed
  */
-record Verbs(String text) {
+record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optional<Guess> guess) {
 
-    private static final int LONGEST_SCRIPT = 1024 * 1024;
-    private static final Pattern COMMENT = Pattern.compile("(?m)^[ \t]*#.*");
-    private static final Pattern READS_ARGUMENTS = Pattern.compile("(?i)\\$\\{?[1@*]|%~?[1*]|arg|shift|ARK_ACTION");
-    private static final Pattern OTHERWISE = Pattern.compile("\\*[ \t]*\\)");
-    private static final Map<KitAction, String> OF_INIT_SCRIPTS = Map.of(
-            KitAction.RESTORE, "start",
-            KitAction.REMOVE, "stop",
-            KitAction.QUICK_CHECK, "status",
-            KitAction.RECOVER, "restart");
+    static final String KEY = "verbs";
 
-    /** For a directory, whose files are named after the actions. */
-    static final Verbs NONE = new Verbs("");
+    private static final List<KitAction> ACTIONS =
+            List.of(KitAction.RESTORE, KitAction.REMOVE, KitAction.QUICK_CHECK, KitAction.RECOVER);
+    private static final List<String> ARK =
+            ACTIONS.stream().map(KitAction::word).toList();
+    private static final List<String> INIT = List.of("start", "stop", "status", "restart");
+
+    /** For a directory, whose files are named after the actions, and for a compiled program. */
+    static final Verbs NONE = new Verbs(ARK, false, false, Optional.empty());
 
     /**
-     * Reads a file.
+     * Reads the description of a file, or else the file.
      *
-     * @throws IllegalArgumentException when it cannot be read
+     * @throws IllegalArgumentException when the declaration is wrong, or the file cannot be read
      */
-    static Verbs of(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(LONGEST_SCRIPT), StandardCharsets.ISO_8859_1);
-            return text.indexOf('\0') >= 0
+    static Verbs of(Path file, Config description) {
+        if (description.hasPath(KEY)) {
+            return new Verbs(declared(description.getValue(KEY)), true, false, Optional.empty());
+        }
+        try {
+            SourceCode code = SourceCode.read(file);
+            return code.language() == SourceCode.Language.COMPILED
+                            || code.text().isBlank()
                     ? NONE
-                    : new Verbs(COMMENT.matcher(text).replaceAll(""));
+                    : guessed(file, new Dispatch(code));
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    boolean isInitScript() {
-        return has("start") && has("stop") && !(has("restore") && has("remove"));
+    private static List<String> declared(ConfigValue value) {
+        Object said = value.unwrapped();
+        for (List<String> all : List.of(ARK, INIT)) {
+            if (said.equals(declaration(all))) {
+                return all;
+            }
+            if (said instanceof List<?> some && all.containsAll(some) && some.containsAll(all.subList(0, 2))) {
+                return all.stream().filter(some::contains).toList();
+            }
+        }
+        throw new IllegalArgumentException(value.origin().description() + ": verbs cannot be " + said
+                + "; write verbs = ark for " + ARK + ", verbs = init for " + INIT
+                + ", or one of these lists without its third or fourth verb");
     }
 
-    /** Whether it is a script that reads no argument, or names neither the actions nor the verbs of an init script. It may pass them on. */
-    boolean areUnknown() {
-        return !text.isBlank()
-                && !isInitScript()
-                && (!text.contains(KitAction.RESTORE.word())
-                        || !READS_ARGUMENTS.matcher(text).find());
+    private static String declaration(List<String> words) {
+        return words.equals(ARK) ? "ark" : words.equals(INIT) ? "init" : words.toString();
+    }
+
+    private static Verbs guessed(Path file, Dispatch script) {
+        OptionalInt ark = signOfActions(script);
+        OptionalInt start = script.handler("start");
+        if (ark.isEmpty() && start.isPresent() && script.handler("stop").isPresent()) {
+            List<String> words = INIT.stream()
+                    .filter(verb -> script.handler(verb).isPresent())
+                    .toList();
+            return new Verbs(words, true, false, guess(file, start, words, "the code handles " + inWords(words)));
+        }
+        boolean ignoresRecover = script.test("restore").isPresent()
+                && script.count("recover") == 0
+                && script.endsWithCaseWithoutDefault(); // its success would count as a repair
+        boolean isCheckKnown = script.handler("quickCheck").isPresent();
+        List<String> words = ignoresRecover ? ARK.subList(0, 3) : ARK;
+        String why =
+                (ark.isPresent() ? "the code has the names of the actions" : "the code does not handle start and stop")
+                        + (ignoresRecover ? "; its case has no branch for recover" : "")
+                        + (isCheckKnown ? "" : "; it does not name quickCheck, so exit code 3 makes a check unknown");
+        boolean areUnknown = script.count("restore") == 0 || !script.readsArguments();
+        return new Verbs(words, isCheckKnown, areUnknown, guess(file, ark, words, why));
+    }
+
+    /**
+     * The line that shows that a script takes the names of the actions. That outweighs {@code start} and {@code stop}, which it may pass to
+     * a helper. But an init script may have one more verb with such a name, or call functions with such names.
+     */
+    private static OptionalInt signOfActions(Dispatch script) {
+        List<OptionalInt> handlers = ARK.subList(0, 3).stream()
+                .map(script::handler)
+                .filter(OptionalInt::isPresent)
+                .toList();
+        if (handlers.size() >= 2) {
+            return handlers.getFirst();
+        }
+        boolean areHelpers =
+                Stream.of("start", "stop").allMatch(verb -> script.test(verb).isPresent())
+                        && Stream.of("restore", "remove").allMatch(name -> script.count(name) > 1);
+        return script.function("remove").isPresent() && !areHelpers ? script.function("restore") : OptionalInt.empty();
+    }
+
+    private static Optional<Guess> guess(Path file, OptionalInt line, List<String> words, String why) {
+        String declaration = KEY + " = " + declaration(words);
+        return Optional.of(new Guess(
+                file.toString(),
+                line.orElse(0),
+                "ark assumes " + declaration + ", because " + why,
+                "add " + declaration + " to " + ExecutableKit.description(file) + ", or verbs = "
+                        + (INIT.containsAll(words)
+                                ? "ark if it takes restore and remove"
+                                : "init if it takes start and stop")));
+    }
+
+    private static String inWords(List<String> words) {
+        return String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+    }
+
+    boolean isInitScript() {
+        return INIT.containsAll(words);
     }
 
     /** The argument for an action; empty if the script has none. */
     Optional<String> of(KitAction action) {
-        return isInitScript()
-                ? Optional.ofNullable(OF_INIT_SCRIPTS.get(action)).filter(this::has)
-                : Optional.of(action.word()).filter(_ -> action != KitAction.RECOVER || !ignoresRecover());
-    }
-
-    /** A {@code case} without a default succeeds for every word, which would count as a repair. */
-    private boolean ignoresRecover() {
-        return has("restore")
-                && text.strip().endsWith("esac")
-                && !text.contains("recover")
-                && !OTHERWISE.matcher(text).find();
-    }
-
-    /** As a label of {@code case}, in quotes, or in a comparison. */
-    boolean has(String verb) {
-        return Pattern.compile("(?m)(^|;;|\\bin)[ \t]*\\(?([\\w\"'-]+[ \t]*\\|[ \t]*)*" + verb + "[ \t]*[|)]|['\"]"
-                        + verb + "['\"]|=[ \t]+" + verb + "[ \t]+]")
-                .matcher(text)
-                .find();
+        int index = ACTIONS.indexOf(action);
+        return index < 0
+                ? Optional.of(action.word()).filter(_ -> !isInitScript())
+                : Optional.of((isInitScript() ? INIT : ARK).get(index)).filter(words::contains);
     }
 }

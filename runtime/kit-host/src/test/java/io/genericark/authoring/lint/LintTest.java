@@ -141,6 +141,35 @@ class LintTest {
         assertThat(Lint.of(ready, directory.resolve("helper.txt"))).isEmpty();
     }
 
+    @Test
+    void eachGuessIsShownWithItsLineUntilTheKitDeclaresIt() throws Exception {
+        var dns = "#!/bin/sh\n# nsupdate\ncase $1 in\n  start) nsupdate ;;\n  stop|status) ;;\nesac\n";
+        program("dns.sh", dns);
+        program("settled.sh", dns);
+        script("settled.conf", "verbs = [start, stop, status]\ncheckAfterRemove = false\n");
+
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
+
+        assertThat(guesses(ready, "dns.sh"))
+                .satisfiesExactly(
+                        verbs -> assertThat(verbs)
+                                .startsWith("4 INFO")
+                                .contains("add verbs = [start, stop, status] to " + directory.resolve("dns.conf")),
+                        check -> assertThat(check)
+                                .startsWith("4 INFO")
+                                .contains("has nsupdate", "set checkAfterRemove to false"));
+        assertThat(guesses(ready, "settled.sh")).isEmpty();
+        assertThat(ready.refused()).isEmpty();
+    }
+
+    private List<String> guesses(FromHost.Ready ready, String name) {
+        return Lint.of(ready, directory.resolve(name)).orElseThrow().stream()
+                .map(finding -> finding.line() + " " + finding.severity() + " "
+                        + finding.diagnostic().sentence())
+                .filter(text -> text.contains("ark assumes"))
+                .toList();
+    }
+
     private List<String> found(FromHost.Ready ready, String name) {
         return Lint.of(ready, directory.resolve(name)).orElseThrow().stream()
                 .map(finding -> Objects.requireNonNull(Path.of(finding.file()).getFileName()) + ":" + finding.line()

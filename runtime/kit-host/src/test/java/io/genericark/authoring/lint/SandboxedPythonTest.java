@@ -35,6 +35,8 @@ class SandboxedPythonTest {
     @Test
     void aKitThatDeclaresTheSystemsPythonHasNoFindings() {
         assertThat(findings("'summary': 'a shop', \"python\": \"system\"")).isEmpty();
+        assertThat(findings("}\n\"\"\"Needs no 'python': 'system'.\"\"\"\nmore = {"))
+                .hasSize(3);
         assertThat(findings("}  # 'python': 'system' {")).hasSize(3);
     }
 

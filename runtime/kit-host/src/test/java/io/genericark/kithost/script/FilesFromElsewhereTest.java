@@ -132,6 +132,18 @@ class FilesFromElsewhereTest {
                         assertThat(reason).contains("has the line ends of Windows", "sed -i 's/\\r$//' " + scripts));
     }
 
+    @Test
+    void anEmptyExecutableIsRefusedButAnEmptyActionIsNot() throws IOException {
+        executable("shop", "");
+        executable("route/restore", "#!/bin/sh\n");
+        executable("route/remove", "");
+
+        load();
+
+        assertThat(summaries).containsOnlyKeys("route");
+        assertThat(refused.get("shop")).contains("shop is empty", "Next: ");
+    }
+
     /** Bytes that are not UTF-8, as a file name has that was made with another locale. */
     @Test
     void aNameThatIsNoTextDisturbsNoOtherKit() throws Exception {

@@ -35,6 +35,9 @@ public final class Lint {
         }
         loaded.forEach(kit -> findings.addAll(DescriptorChecks.findings(kit)));
         loaded.forEach(kit -> kit.findings().forEach(finding -> findings.add(LoadErrors.finding(kit, finding))));
+        loaded.forEach(kit -> kit.guesses()
+                .forEach(guess ->
+                        findings.add(LintFinding.info(guess.file(), guess.line(), guess.text(), guess.next()))));
         if (Files.isDirectory(path)) {
             findings.addAll(ExecutableFiles.findings(path));
             findings.addAll(StartedByOthers.findings(path));

@@ -1,6 +1,6 @@
 package io.genericark.authoring.lint;
 
-import io.genericark.text.TextFile;
+import io.genericark.text.SourceCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  */
 final class StartedByOthers {
 
-    private static final Pattern COMMENT = Pattern.compile("^\\s*(#|//|\\*|/\\*)");
     private static final Pattern RELEASE_STEP = Pattern.compile("\\b(letGo|let_go)\\b");
 
     /** As shell words, or as strings in a list. */
@@ -42,9 +41,6 @@ final class StartedByOthers {
     }
 
     private static List<LintFinding> line(Path file, int number, String line) {
-        if (COMMENT.matcher(line).find()) {
-            return List.of();
-        }
         var container = CONTAINER.matcher(line);
         if (container.find()) {
             return List.of(LintFinding.warning(
@@ -88,8 +84,11 @@ final class StartedByOthers {
 
     private static List<String> lines(Path file) {
         try {
-            return TextFile.read(file).lines().toList();
-        } catch (IOException notText) {
+            SourceCode code = SourceCode.read(file);
+            return code.language() == SourceCode.Language.COMPILED
+                    ? List.of()
+                    : code.text().lines().toList();
+        } catch (IOException unreadable) {
             return List.of();
         }
     }

@@ -418,7 +418,10 @@ final class NodeAdmin implements AdminService {
                 d.timeouts().remove().toMillis(),
                 d.timeouts().quickCheck().toMillis(),
                 d.timeouts().recover().toMillis(),
-                d.timeouts().release().toMillis());
+                d.timeouts().release().toMillis(),
+                info.guesses().stream()
+                        .map(guess -> new AdminReply.Guess(guess.file(), guess.line(), guess.text(), guess.next()))
+                        .toList());
     }
 
     private static AdminReply.Parameter parameter(ParameterSpec spec) {

@@ -218,7 +218,8 @@ final class PluginCluster implements AutoCloseable {
                         "",
                         List.of(),
                         "",
-                        file.version().equals(INCOMPLETE) ? List.of(MISSING_CLASS) : List.of());
+                        file.version().equals(INCOMPLETE) ? List.of(MISSING_CLASS) : List.of(),
+                        List.of());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
