@@ -1,6 +1,8 @@
 package io.genericark.api;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 
@@ -8,7 +10,7 @@ import org.slf4j.Logger;
  * The context of one action on one resource: everything the kit needs to know, and the only way to report back other than the
  * return value. Implemented by the runtime; valid only until the action returns.
  *
- * <p>All methods may be called from any thread that the action uses; none blocks.
+ * <p>All methods may be called from any thread that the action uses; none waits for anything but local files.
  */
 public interface KitContext {
 
@@ -105,6 +107,27 @@ public interface KitContext {
      * @return a logger
      */
     Logger log();
+
+    /**
+     * Prepares the start of a program that belongs to this resource. Its processes carry the resource's tag, in their environment and
+     * by their control group, and have a session of their own. So the runtime can end them when {@code remove} fails or leaves them
+     * running. The processes of a plain {@code new ProcessBuilder} end only with everything else on the node.
+     *
+     * <p>Set the directory, variables and redirections as usual, but do not replace the builder's command or clear its environment.
+     * Send a service's output to a file: a pipe closes when the kit-host is replaced. A program that cannot be started may end with
+     * exit code 126 or 127 instead of causing an exception. The kit itself ends the helpers that an action starts.
+     *
+     * <p>On Windows the processes belong to the node only, so a service also needs a {@linkplain #letGo release step}.
+     *
+     * @param command the program and its arguments
+     * @return a new builder, for use during this action
+     * @since 0.5.0
+     */
+    default ProcessBuilder processBuilder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command));
+        builder.environment().put("ARK_TAG", tag());
+        return builder;
+    }
 
     /**
      * Registers a release step: a command that the guard runs when this node loses its right to act, even if the kit and the

@@ -14,8 +14,8 @@ import org.pf4j.ExtensionPoint;
  *   <li>End each action before {@link KitContext#timeLeft()} is zero, and soon after its thread is interrupted.
  *   <li>Keep no state of a resource between calls, except what can be lost at any time: the process that hosts the kit may be
  *       killed between any two instructions, and another process or node continues.
- *   <li>Register whatever keeps running after a {@code restore} with {@link KitContext#letGo(LetGoStep)}. Processes started by
- *       the kit need no step: they carry a mark in their environment, by which the guard finds them.
+ *   <li>Register whatever keeps running after a {@code restore} with {@link KitContext#letGo(LetGoStep)}. Processes need no
+ *       step if they are started with {@link KitContext#processBuilder}: they carry the resource's tag, by which the guard finds them.
  * </ul>
  *
  * <p><b>Duties of the runtime.</b> There is one instance per kit and host process, created with its public no-argument

@@ -31,6 +31,9 @@ public interface Processes {
      */
     Process startLeader(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException;
 
+    /** The command by which a plain start does the same, as far as a command can: on Windows it is the given one. */
+    List<String> leaderCommand(List<String> command, List<ProcessMarker> marks);
+
     /** Whether a program with these variables can be started in the groups of its marks. */
     boolean canGroup(Set<String> variables);
 

@@ -6,13 +6,18 @@ import static io.genericark.kitclient.protocol.KitAction.RESTORE;
 import static io.genericark.kitclient.protocol.KitAction.SNAPSHOT;
 import static io.genericark.kitclient.protocol.KitAction.TRACE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.RefusedFile;
+import io.genericark.process.linux.ControlGroups;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +59,8 @@ class JarKitTest {
                         case "json" -> ctx.warn(tools.jackson.databind.json.JsonMapper.builder().changeDefaultPropertyInclusion(v -> v.withValueInclusion(com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL)).build().readTree("{\\"a\\":1}").path("a").toString());
                         case "loader" -> { if (Thread.currentThread().getContextClassLoader() != getClass().getClassLoader()) throw new IllegalStateException("loader"); }
                         case "odd" -> throw new RuntimeException() { public String getMessage() { throw new IllegalStateException(); } };
+                        case "start" -> { try { ctx.processBuilder(List.of("sleep", "600")).start(); }
+                            catch (java.io.IOException e) { throw new IllegalStateException(e); } }
                         case "deep" -> restore(ctx);
                         case "late" -> { Gate gate = ctx.gate(); gate.check(); }
                         default -> ctx.warn("nothing done");
@@ -119,6 +126,28 @@ class JarKitTest {
         assertThat(restore("odd", 30_000).outcome()).isEqualTo(Outcome.BROKEN);
         assertThat(restore("deep", 30_000).reason()).contains("StackOverflowError");
         assertThat(restore("sleep", 300).outcome()).isEqualTo(Outcome.TIMED_OUT);
+    }
+
+    @Test
+    void aProcessThatTheContextHasPreparedIsInTheGroupsOfItsResourceAndEndsWithItsRemove() {
+        assertThat(restore("start", 30_000).outcome()).isEqualTo(Outcome.OK);
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> host.processesOf("jar").size() == 1);
+        var proc = Path.of("/proc", host.processesOf("jar").getFirst().toString());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Files.readString(proc.resolve("comm")).equals("sleep\n"));
+        assertThat(proc.resolve("stat"))
+                .content()
+                .as("its session")
+                .matches("(?s)(\\d+) \\(sleep\\) . \\d+ \\1 \\1 .*");
+        if (ControlGroups.areUsable()) {
+            assertThat(proc.resolve("cgroup")).content().contains(host.guard.groupName() + "/ARK_TAG=jar");
+        }
+        assertThat(host.run("test-kit", KitAction.REMOVE, "jar", Map.of(), 1, 8_000)
+                        .outcome())
+                .isEqualTo(Outcome.OK);
+        assertThat(host.processesOf("jar")).isEmpty();
     }
 
     @Test

@@ -68,8 +68,12 @@ final class LinuxProcesses implements Processes {
     /** The child is no group leader, so {@code setsid} does not fork: one id for process, group and session. */
     @Override
     public Process startLeader(ProcessBuilder builder, List<ProcessMarker> marks) throws IOException {
-        return builder.command(entering(marks, joined(List.of("setsid"), builder.command())))
-                .start();
+        return builder.command(leaderCommand(builder.command(), marks)).start();
+    }
+
+    @Override
+    public List<String> leaderCommand(List<String> command, List<ProcessMarker> marks) {
+        return entering(marks, joined(List.of("setsid"), command));
     }
 
     private static List<String> entering(List<ProcessMarker> marks, List<String> command) {

@@ -78,6 +78,11 @@ final class WindowsProcesses implements Processes {
     }
 
     @Override
+    public List<String> leaderCommand(List<String> command, List<ProcessMarker> marks) {
+        return new ArrayList<>(command);
+    }
+
+    @Override
     public boolean canGroup(Set<String> variables) {
         return true;
     }

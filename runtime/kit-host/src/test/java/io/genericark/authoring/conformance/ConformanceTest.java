@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.genericark.api.FreePort;
 import io.genericark.authoring.conformance.Result.Verdict;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.kithost.KitJar;
 import io.genericark.kithost.SampleKits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +68,40 @@ class ConformanceTest {
                 .singleElement()
                 .satisfies(
                         result -> assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.PASS));
+    }
+
+    @Test
+    void theGuardFindsTheProcessesOfAJarOnlyIfTheContextHasMarkedThem() throws Exception {
+        var plugins = directory.resolve("plugins");
+        KitJar.build(plugins.resolve("sleeper.jar"), directory, "Sleeper", """
+            import io.genericark.api.*;
+            import java.util.*;
+            public class Sleeper implements RecoveryKit {
+                public KitDescriptor descriptor() {
+                    var marked = ParameterSpec.required("marked", ParameterType.FLAG, "how it starts");
+                    return new KitDescriptor("sleeper", "1", "sleeps", List.of(marked), ActionTimeouts.DEFAULT);
+                }
+                public void restore(KitContext ctx) {
+                    var command = List.of("sleep", "600");
+                    try {
+                        (ctx.parameters().flag("marked") ? ctx.processBuilder(command) : new ProcessBuilder(command)).start();
+                    } catch (java.io.IOException e) { throw new IllegalStateException(e); }
+                }
+                public void remove(KitContext ctx) { throw new IllegalStateException("it is frozen"); }
+                public Health quickCheck(KitContext ctx) { return Health.unknown("no eyes"); }
+                public void recover(KitContext ctx) {}
+            }
+            """, "Sleeper\n");
+
+        var plain = run(
+                Subject.of("sleeper", Map.of("marked", "false"), directory.resolve("none"), plugins), only("let-go"));
+        var marked = run(
+                Subject.of("sleeper", Map.of("marked", "true"), directory.resolve("none"), plugins), only("let-go"));
+
+        assertThat(failed(plain)).containsExactly("let-go");
+        assertThat(plain.getFirst().text()).contains("sleep (", "ARK_TAG");
+        assertThat(plain.getFirst().next()).contains("ctx.processBuilder");
+        assertThat(marked).extracting(Result::verdict).as("%s", marked).containsExactly(Verdict.PASS);
     }
 
     private Map<String, String> served(int port) {

@@ -10,11 +10,15 @@ import io.genericark.guard.ReleaseReport;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.process.Platform;
+import io.genericark.process.ProcessTable;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /** Tests of what is left after remove, after the end of the kit-host, and after the guard has released the resource. */
 final class CleanupTests {
@@ -63,7 +67,12 @@ final class CleanupTests {
     }
 
     static String byTheGuard(KitFixture fixture) throws Exception {
+        var _ = fixture.host();
+        Set<Long> before = fixture.untaggedProcesses();
         fixture.inService();
+        if (!Platform.isWindows()) { // there a jar cannot tag a process
+            requireTagged(fixture.lastingUntaggedProcesses(before));
+        }
         List<List<String>> steps = fixture.releaseSteps();
         fixture.host().kill();
         ReleaseReport report = release(fixture);
@@ -78,6 +87,20 @@ final class CleanupTests {
         return report.tookMillis() <= FENCE_MILLIS
                 ? took
                 : took + "; the default release time is " + FENCE_MILLIS + " ms";
+    }
+
+    /** The guard kills these with the whole node, but cannot find them when it has to release one resource. */
+    private static void requireTagged(Set<Long> untagged) throws Broken {
+        if (!untagged.isEmpty()) {
+            String names = untagged.stream()
+                    .map(pid ->
+                            ProcessTable.read(pid).map(ProcessTable.Entry::name).orElse("process") + " (" + pid + ")")
+                    .collect(Collectors.joining(", "));
+            throw new Broken(
+                    "restore started " + names
+                            + " without the mark ARK_TAG, so nothing could stop the service after a failed remove",
+                    "in Java, start processes with ctx.processBuilder; in a script, keep ARK_TAG in their environment");
+        }
     }
 
     /** Uses a real guard process, so that it does the same here as on a node. */

@@ -10,6 +10,7 @@ import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.KitInfo;
+import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -269,6 +271,28 @@ public final class KitFixture implements AutoCloseable {
 
     List<Long> processes(TestedResource resource) {
         return MarkedProcesses.carrying(marks(resource));
+    }
+
+    /** The processes of this trial that belong to no resource under test, among them the kit-host. */
+    Set<Long> untaggedProcesses() {
+        Set<Long> untagged = new TreeSet<>(MarkedProcesses.carrying(Set.of(place.guard())));
+        processes().forEach(untagged::remove);
+        MarkedProcesses.carrying(Set.of(place.guard(), MarkedContext.sharedMark(tag())))
+                .forEach(untagged::remove);
+        return untagged;
+    }
+
+    /** Those that are not among the known ones, and do not end by themselves soon, as helpers do. */
+    Set<Long> lastingUntaggedProcesses(Set<Long> known) throws InterruptedException {
+        long end = System.nanoTime() + SETTLE.toNanos();
+        while (true) {
+            Set<Long> untagged = untaggedProcesses();
+            untagged.removeAll(known);
+            if (untagged.isEmpty() || System.nanoTime() >= end) {
+                return untagged;
+            }
+            Thread.sleep(BETWEEN_CHECKS_MILLIS);
+        }
     }
 
     /** True unless all of these processes have ended. One may end by itself: a helper of the start. */

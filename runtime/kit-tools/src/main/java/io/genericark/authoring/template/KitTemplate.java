@@ -77,6 +77,7 @@ public enum KitTemplate {
 
         private String fill(String text) {
             String filled = text;
+            String arguments = Platform.isWindows() ? "-n,1000000,127.0.0.1" : "infinity";
             for (var each : Map.of(
                             "@NAME@",
                             name,
@@ -85,7 +86,9 @@ public enum KitTemplate {
                             "@PROGRAM@",
                             Platform.isWindows() ? "C:/Windows/System32/ping.exe" : "/bin/sleep",
                             "@ARGUMENTS@",
-                            Platform.isWindows() ? "-n,1000000,127.0.0.1" : "infinity",
+                            arguments,
+                            "@QUOTED_ARGUMENTS@",
+                            '"' + arguments.replace(",", "\", \"") + '"',
                             "@ARK_VERSION@",
                             arkVersion,
                             "@API_VERSION@",

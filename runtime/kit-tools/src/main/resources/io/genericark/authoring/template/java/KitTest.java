@@ -35,10 +35,12 @@ class @CLASS@Test extends RecoveryKitContract {
 
     @Override
     protected void breakResource() throws IOException {
-        Files.delete(file());
+        ProcessHandle service = ProcessHandle.of(Long.parseLong(Files.readString(file()))).orElseThrow();
+        service.destroyForcibly();
+        service.onExit().join();
     }
 
     private Path file() {
-        return directory.resolve("in-service");
+        return directory.resolve("web.pid");
     }
 }

@@ -1,0 +1,29 @@
+package io.genericark.kithost.child;
+
+import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.process.ProcessMarker;
+import io.genericark.process.Processes;
+import java.util.List;
+
+/** The processes that a kit in Java starts itself. */
+public final class JarProcesses {
+
+    private JarProcesses() {}
+
+    /**
+     * See {@link io.genericark.api.KitContext#processBuilder}. The control group is that of the resource. The action's mark is only in the
+     * environment, because nothing would delete a group for each action.
+     */
+    public static ProcessBuilder builder(MarkedContext ctx, List<String> command) {
+        if (command.isEmpty()) {
+            throw new IllegalArgumentException("the command is empty; begin it with the program to start");
+        }
+        ProcessMarker tag = new ProcessMarker("ARK_TAG", ctx.tag());
+        List<ProcessMarker> groups =
+                MarkedContext.nodeMark().map(node -> List.of(node, tag)).orElse(List.of());
+        ProcessBuilder builder = new ProcessBuilder(Processes.CURRENT.leaderCommand(command, groups));
+        tag.putInto(builder.environment());
+        ctx.runMark().putInto(builder.environment());
+        return builder;
+    }
+}
