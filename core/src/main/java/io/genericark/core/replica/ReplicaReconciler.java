@@ -74,6 +74,7 @@ public final class ReplicaReconciler {
     private @Nullable Command report;
     private long reportDueNanos;
     private String problem = "";
+    private boolean promisesTooLittle;
 
     /** @param stopsFirst whether the action stops the copy with its old parameters, before the duty can be done */
     private record Running(Duty duty, ClusterState asked, boolean stopsFirst, boolean isCancelled) {}
@@ -91,6 +92,11 @@ public final class ReplicaReconciler {
     /** Why the last action failed, or its warning; empty when there is nothing to say. */
     public String problem() {
         return problem;
+    }
+
+    /** Whether the {@link #problem} is that of a primary whose last check found fewer acknowledgers than the log asks for. */
+    public boolean isUnprotected() {
+        return duty instanceof Duty.Lead && failures == 0 && promisesTooLittle && !problem.isEmpty();
     }
 
     /** Whether it has nothing to do unless the state changes. */
@@ -241,7 +247,7 @@ public final class ReplicaReconciler {
                 answer(PositionAnswer.of(incarnation, position), now);
                 succeeded("", now + 2 * PATIENCE_NANOS);
             }
-            case ReplicaResult.Leading(PrimaryReport seen) -> led(ended.asked(), seen, now);
+            case ReplicaResult.Leading(PrimaryReport seen, String warning) -> led(ended.asked(), seen, warning, now);
         }
     }
 
@@ -290,7 +296,7 @@ public final class ReplicaReconciler {
         followedTerm = 0;
     }
 
-    private void led(ClusterState asked, PrimaryReport seen, long now) {
+    private void led(ClusterState asked, PrimaryReport seen, String warning, long now) {
         var leading = Objects.requireNonNull(watch);
         var standbys = new TreeSet<>(
                 Objects.requireNonNull(asked.resources().get(tag)).priorities().keySet());
@@ -298,7 +304,9 @@ public final class ReplicaReconciler {
         report = null;
         var readable = asked.has(Feature.REPLAY_POSITIONS) ? seen : seen.withoutReplay();
         leading.checked(asked.replicationOf(tag), standbys, readable, now).ifPresent(news -> report(asked, news, now));
-        succeeded("", now + (leading.isUnsettled() ? 2 * SOON_NANOS : LEAD_NANOS));
+        succeeded(warning, now + (leading.isUnsettled() ? 2 * SOON_NANOS : LEAD_NANOS));
+        promisesTooLittle = seen.acknowledgers().count()
+                < asked.replicationOf(tag).acknowledgers().count();
     }
 
     private void report(ClusterState asked, PrimaryWatch.News news, long now) {

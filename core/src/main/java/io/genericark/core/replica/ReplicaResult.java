@@ -12,7 +12,7 @@ public sealed interface ReplicaResult {
     record At(Position position) implements ReplicaResult {}
 
     /** Of lead. It names only the standbys that the kit knows of. */
-    record Leading(PrimaryReport report) implements ReplicaResult {}
+    record Leading(PrimaryReport report, String warning) implements ReplicaResult {}
 
     record Failed(String reason) implements ReplicaResult {}
 

@@ -139,6 +139,22 @@ class ReplicaReconcilerTest {
     }
 
     @Test
+    void aWarningOfAPrimaryThatDoesNotWaitAsToldMeansThatItIsUnprotected() {
+        var primary = new ReplicaReconciler(DB, A, 1);
+        var seen = new ReplicaResult.Leading(state.replicationOf(DB).report(), "an outsider acknowledges");
+        primary.step(state, now);
+        primary.finished(seen, now);
+        assertThat(primary.problem()).isEqualTo("an outsider acknowledges");
+        assertThat(primary.isUnprotected()).isFalse();
+
+        accept(new Command.SetReplication(DB, ReplicationPolicy.OFF.with(ReplicationPolicy.Mode.SYNCHRONOUS)));
+        primary.step(state, now);
+        primary.finished(seen, now);
+
+        assertThat(primary.isUnprotected()).isTrue();
+    }
+
+    @Test
     void nodesOfTheEarlierVersionCanReadTheReportOfAPrimary() {
         state = ClusterState.EMPTY;
         create(6);
@@ -155,7 +171,7 @@ class ReplicaReconcilerTest {
         var standbys =
                 new TreeMap<>(Map.of(B, new Standby(Standby.Link.FOLLOWING, 500, applied, Standby.Replay.NORMAL)));
         var seen = new PrimaryReport(new Position("db", 1, 500), "bytes", Acknowledgers.NONE, standbys);
-        primary.finished(new ReplicaResult.Leading(seen), now);
+        primary.finished(new ReplicaResult.Leading(seen, ""), now);
         var proposed = primary.step(state, now).stream()
                 .map(effect -> ((ReplicaEffect.Propose) effect).command())
                 .toList();

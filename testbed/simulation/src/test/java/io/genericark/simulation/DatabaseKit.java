@@ -90,7 +90,7 @@ final class DatabaseKit {
                         world.trace.add(world.agenda.now(), machine.id, () -> "the database's kit: " + result);
                         reconciler.finished(result, now());
                         step();
-                        if (result instanceof ReplicaResult.Leading(PrimaryReport seen)) {
+                        if (result instanceof ReplicaResult.Leading(PrimaryReport seen, String _)) {
                             database.checked(machine.id, seen);
                         }
                     }
@@ -169,7 +169,7 @@ final class DatabaseKit {
             nodes.remove(machine.id);
         }
         var kept = new Acknowledgers(nodes, copy.waitsFor.count());
-        return new ReplicaResult.Leading(new PrimaryReport(copy.position(), "writes", kept, standbys));
+        return new ReplicaResult.Leading(new PrimaryReport(copy.position(), "writes", kept, standbys), "");
     }
 
     /** The restore has succeeded; false if it should have refused. */

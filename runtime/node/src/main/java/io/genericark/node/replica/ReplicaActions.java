@@ -43,7 +43,7 @@ final class ReplicaActions {
         }
         var primary = finished.primary();
         return primary.isPresent()
-                ? new ReplicaResult.Leading(report(primary.get()))
+                ? new ReplicaResult.Leading(report(primary.get()), KitDiagnostics.cut(finished.warning()))
                 : new ReplicaResult.Done(KitDiagnostics.cut(finished.warning()));
     }
 

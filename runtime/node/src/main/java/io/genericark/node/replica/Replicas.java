@@ -158,7 +158,9 @@ public final class Replicas implements AutoCloseable {
     private List<Diagnostic> problems() {
         var problems = new ArrayList<Diagnostic>();
         reconcilers.forEach((tag, reconciler) -> {
-            if (!reconciler.problem().isEmpty() && !(reconciler.duty() instanceof Duty.Report)) {
+            if (reconciler.isUnprotected()) {
+                problems.add(Diagnostic.error(tag + " would not fail over", reconciler.problem(), ""));
+            } else if (!reconciler.problem().isEmpty() && !(reconciler.duty() instanceof Duty.Report)) {
                 problems.add(problem(tag, reconciler.duty(), reconciler.problem()));
             }
         });
