@@ -5,11 +5,14 @@ This file has the parameters and the actions. To adapt the kit, copy it together
   ark_postgresql/server.py        starts, stops and queries one server
   ark_postgresql/shared_disk.py   one data directory that moves
   ark_postgresql/streaming.py     the settings of replication
+  ark_postgresql/restart.py       settings that only a restart changes
   ark_postgresql/repair.py        pg_rewind and new copies
   ark_postgresql/replicated.py    the policy replication: the position of a copy
+  ark_postgresql/access.py          the role and the line in pg_hba.conf for the standbys
+  ark_postgresql/senders.py         members and outsiders among the receivers of WAL
   ark_postgresql/standby.py         following the primary
   ark_postgresql/primary.py         promotion, checks and shutdown
-  ark_postgresql/move.py          the checkpoint and the refusals before a planned move
+  ark_postgresql/move.py          trials of a promotion, and what precedes a planned move
   ark_postgresql/history.py         timelines and their terms
   ark_postgresql/slots.py           replication slots
   ark_postgresql/members.py       the member resources of 0.2.0
@@ -121,6 +124,9 @@ def data_check(ctx: Context) -> list[Copy]:
 
 
 def preflight(ctx: Context) -> list[Finding]:
+    if ctx.replication:
+        from ark_postgresql.move import Move
+        return Move(ctx, ctx.replication).preflight()
     return of(ctx).preflight()
 
 

@@ -1,9 +1,16 @@
-"""With the policy replication: what precedes a planned move, while clients still write."""
+"""With the policy replication: whether a promotion would work, and what precedes a planned move while clients still write."""
 
 from __future__ import annotations
 
 from ark_database.common import LONG_SECONDS
-from ark_postgresql.replicated import Replicated
+from ark_postgresql.access import Access
+from ark_postgresql.server import quoted
+from ark_postgresql.slots import LOCAL_SLOTS, slot
+from ark_postgresql.streaming import Status
+
+TYPE_CHECKING = False  # GraalPy takes long to import typing
+if TYPE_CHECKING:
+    from ark import Finding
 
 # PostgreSQL does not show a backup whose files another program copies. Such a program keeps a session open meanwhile.
 BACKUP = """(pid in (select pid from pg_stat_progress_basebackup) or application_name = 'pgBackRest [backup]'
@@ -16,12 +23,57 @@ LONG_WORK = f"""select pid, extract(epoch from now() - case when {BACKUP} then b
     or backend_type = 'client backend' and state = 'active' and backend_xid is not null and wait_event is distinct from 'SyncRep'
     and query_start < now() - interval '{LONG_SECONDS} s') order by 2 desc limit 1"""
 
+# How many more slots there is room for, next to those in the list.
+SPARE_SLOTS = "select current_setting('max_replication_slots')::int - count(*) from pg_replication_slots where slot_name not in (%s)"
 
-class Move(Replicated):
+# Writes a file in the directory $1, and requires that the others are writable.
+TRY_WRITING = r'''file=$(mktemp "$1/trial.XXXXXX"); trap 'rm -f "$file"' EXIT; echo trial | cat > "$file"
+for directory; do [ -w "$directory" ] || { echo "$directory is not writable" >&2; exit 1; }; done'''
+
+
+class Move(Access):
     """A primary that does not answer refuses nothing."""
+
+    def preflight(self) -> list[Finding]:
+        findings = super().preflight()
+        status = self.running() if findings[0]['severity'] == 'ok' else None
+        if not status:
+            return findings
+        problems = self.obstacles(status)
+        primary = self.ctx.owner
+        if status.in_recovery and primary and primary in self.others and (error := self.query_as_standby('select 1', primary)[1]):
+            problems.append(self.refusal(primary, error))
+        for what, _, advice in (problem.rpartition('. Next: ') for problem in problems if problem):
+            findings.append({'severity': 'error', 'what': what, 'next': advice})
+        if not status.in_recovery and (slots := ''.join(self.query(LOCAL_SLOTS)[0])):
+            findings.append({'severity': 'warning', 'what': f'a move of the primary loses these replication slots: {slots}',
+                             'next': 'create them again after each move; from PostgreSQL 17 on, mark logical slots for failover'})
+        return findings
+
+    def obstacles(self, status: Status) -> list[str]:
+        """Tries the steps of a promotion without changing anything: on the primary, those that the standbys cannot try."""
+        if not status.in_recovery:
+            row = self.query(f'select coalesce(({self.role_query()}), false)')[0]
+            return [self.set_up_role('rollback')] if row == ['f'] else []
+        problems = [self.try_to_admit(status.rules_file)]
+        written = self.as_user('sh', '-ec', TRY_WRITING, 'sh', self.own, self.data, f'{self.data}/pg_wal')
+        if not written.ok:
+            problems.append(f'a promotion could not write its files: {self.error_of(written)}.'
+                            f' Next: check the free space, and the permissions of {self.user} in {self.data} and {self.own}')
+        spare = self.query(SPARE_SLOTS % ', '.join(quoted(slot(node)) for node in self.members))[0]
+        if spare and int(spare[0]) < len(self.others):
+            problems.append('a promotion could not make a replication slot for each other node.'
+                            ' Next: drop unused slots there, or raise max_replication_slots')
+        return problems
+
+    def refuse_obstacles(self) -> None:
+        status = self.running()
+        if problem := next(filter(None, self.obstacles(status) if status else []), ''):
+            raise self.ctx.KitError('TRANSIENT', problem)
 
     def prepare_owner(self) -> None:
         self.refuse_long_work()
+        self.refuse_obstacles()
         self.checkpoint(self.ctx.time_left() // 2)
 
     def prepare_target(self) -> None:
@@ -29,9 +81,14 @@ class Move(Replicated):
         row, error = self.query("select coalesce(pg_last_wal_receive_lsn(), '0/0')")
         if not row:
             raise self.ctx.KitError('TRANSIENT', f'its replica does not answer: {error}')
+        installed = super().preflight()[0]
+        if installed['severity'] == 'error':
+            raise self.ctx.KitError('TRANSIENT', f"{installed['what']}: {installed.get('why', '')}".rstrip(': ')
+                                    + (f". Next: {installed['next']}" if 'next' in installed else ''))
+        self.refuse_obstacles()
         self.await_replay(lambda: self.query(f"select pg_last_wal_replay_lsn() >= '{row[0]}'")[0] == ['t'],
-                          'look there for a paused replay, a long query, recovery_min_apply_delay, or a limit such as max_connections'
-                          f" that is lower than the primary's; see {self.own}/server.log")
+                          'look there for a paused replay, a long query or recovery_min_apply_delay;'
+                          f' see {self.own}/server.log')
 
     def refuse_long_work(self) -> None:
         row = self.query(LONG_WORK)[0]

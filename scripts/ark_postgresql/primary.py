@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 
 from ark_database.common import health, healthy
+from ark_postgresql.access import Access
 from ark_postgresql.history import HISTORY, TERM, History, Terms, terms_text
-from ark_postgresql.replicated import Disk, Replicated
+from ark_postgresql.replicated import Disk
+from ark_postgresql.senders import BY_SLOT, NAMING_IN_FORCE, SENDERS, Senders, outsider_warning
 from ark_postgresql.server import quoted, row_of
-from ark_postgresql.slots import LOCAL_SLOTS, UNUSED_SLOT, fingerprint, slot
+from ark_postgresql.slots import LOCAL_SLOTS, UNUSED_SLOT, slot
 from ark_postgresql.streaming import Status
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -25,32 +27,14 @@ UNBLOCK = """select count(pg_terminate_backend(pid)) from pg_stat_activity
 # What a replicated primary sees. Its position comes last, so that it is read after the standbys that may acknowledge.
 PRIMARY = f"""select json_build_object('names', current_setting('synchronous_standby_names'),
   'waits', current_setting('synchronous_commit') in ('on', 'remote_apply'),
-  'standbys', (select coalesce(json_agg(json_build_array(application_name, state, sync_priority, flush_lsn - '0/0', replay_lsn - '0/0')), '[]')
-               from pg_stat_replication),
+  'naming', {NAMING_IN_FORCE}, 'senders', ({SENDERS}),
   'slots', (select coalesce(json_object_agg(slot_name, pg_current_wal_lsn() - restart_lsn), '{{}}') from pg_replication_slots
             where {UNUSED_SLOT}),
-  'role', (select shobj_description(oid, 'pg_authid') from pg_roles where rolname = 'ark_replicator'),
+  'role', (%s),
   'identity', (select system_identifier::text from pg_control_system()),
   'redo', (select redo_lsn - '0/0' from pg_control_checkpoint()),
   'history', pg_read_file('pg_wal/' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) || '.history', 0, 1 << 24, true),
   'offset', pg_current_wal_flush_lsn() - '0/0')"""
-
-# The role with which the servers follow, copy and rewind each other. Its commit must not wait for them.
-REPLICATOR = """set synchronous_commit = local; set log_statement = none; set log_min_error_statement = panic;
-set log_min_duration_statement = -1; set password_encryption = 'scram-sha-256';
-begin;
-select 'create role ark_replicator' where not exists (select from pg_roles where rolname = 'ark_replicator') \\gexec
-alter role ark_replicator login replication password '%s';
-grant pg_monitor, pg_checkpoint to ark_replicator;
-grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_file(text),
-  pg_read_file(text, bigint, bigint, boolean), pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean)
-  to ark_replicator;
-comment on role ark_replicator is '%s';
-commit;"""
-
-# Lets that role in through the file $1, unless the file mentions it already.
-ADMIT = r'''grep -q ark_replicator "$1" ||
-  sed -i --follow-symlinks '1i host replication,postgres ark_replicator all scram-sha-256  # added by ark' "$1"'''
 
 # Before a promotion: appends the line $2 to the history file $1, and creates the file $3.
 # PostgreSQL begins the next history file with the text of the present one, unless the archive has that file.
@@ -59,7 +43,7 @@ PREPARE = r'''printf '%s\n' "$2" >> "$1"; : > "$3"'''
 CAUGHT_UP_BYTES = 16 << 20
 
 
-class Primary(Replicated):
+class Primary(Access):
     """The copy of the node that owns the resource."""
 
     def restore(self) -> None:
@@ -79,7 +63,8 @@ class Primary(Replicated):
         disk, floor = self.whole_copy(standby), self.cluster.floor
         if floor and (disk.identity != floor.identity or disk.history.term() < floor.epoch or disk.end < floor.offset):
             raise self.ctx.KitError('DENIED', f'{self.data} has changed since it was chosen, and lacks acknowledged writes')
-        if standby and disk.strays:  # it would record a descent from a timeline that it has not reached
+        # With strays, it would record a descent from a timeline that it has not reached. Raised limits would never get lower.
+        if standby and (disk.strays or (self.ctx.cause == 'switchover' and any(standby.pending.values()))):
             self.halt()
             standby = None
         intent = terms_text(disk.identity, disk.history, self.cluster.term, promoted_from=disk.history.timeline)
@@ -169,21 +154,10 @@ class Primary(Replicated):
     def remove(self) -> None:
         if self.is_demoted():
             return
-        if self.alive() and (slots := self.local_slots()):  # a warning of prepare_move would be no event
+        if self.alive() and (slots := ''.join(self.query(LOCAL_SLOTS)[0])):  # a warning of prepare_move would be no event
             self.ctx.warn(f'these replication slots do not move with the primary: {slots}. Next, if it moves: create them on the new primary')
         self.shut_down_in_time()
         self.release()
-
-    def local_slots(self) -> str:
-        """Empty if there are none, or the server does not answer."""
-        return ''.join(self.query(LOCAL_SLOTS)[0])
-
-    def preflight(self) -> list[Finding]:
-        findings = super().preflight()
-        if self.alive() and not self.is_demoted() and (slots := self.local_slots()):
-            findings.append({'severity': 'warning', 'what': f'a move of the primary loses these replication slots: {slots}',
-                             'next': 'create them again after each move; from PostgreSQL 17 on, mark logical slots for failover'})
-        return findings
 
     def recover(self) -> None:
         if not self.initialised():
@@ -205,44 +179,58 @@ class Primary(Replicated):
             return health('failed', 'the server here is a replica')
         if self.acknowledgers() and not mine.synchronous and not mine.stale and not mine.overridden:
             return healthy('commits do not wait for a replica, because synchronous_commit is off or local. Next: set it to on')
-        return healthy(mine.override_warning(self))
+        return healthy(mine.warning(self))
 
     def standby_check(self) -> list[Finding]:
         is_standby = self.ctx.exists(self.signal) or self.ctx.exists(self.rewinding)
         return self.astray() if self.alive() and self.initialised() and not is_standby else []
 
     def lead(self) -> PrimaryStatus:
-        status, seen = self.primary_state()
-        if status.stale or not self.ctx.exists(self.replicated):
+        row, seen, senders = self.primary_state()
+        self.named_after_nodes = senders.named_after_nodes()
+        status, outsiders = Status(row, self.settings()), senders.outside_acknowledgers
+        if status.stale or not self.ctx.exists(self.replicated) or (status.reads_kit_file and seen['naming'] != BY_SLOT):
             if not seen['names']:
                 self.take_over()
                 self.write(self.alone)
             self.reconfigure(**status.fixed)
             self.ctx.wait_until(lambda: not self.status().stale, timeout=5000, interval=20,
                                 what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
-            seen = self.primary_state()[1]
-        self.admit_standbys(seen['role'])
+            _, seen, senders = self.primary_state()
+            outsiders = outsiders or senders.outside_acknowledgers
+        self.admit(status.rules_file)
+        if not seen['role']:
+            self.ctx.gate()
+            if problem := self.set_up_role('commit'):
+                self.ctx.warn(problem)
         self.drop_slots(seen['slots'])
+        if outsiders:
+            self.ctx.warn(outsider_warning(outsiders[0]))
         told = self.cluster.acknowledgers
-        waits = self.waits_for_standbys(seen) and seen['waits'] and seen['names'] == self.acknowledgers()
+        waits = self.waits_for_standbys(seen) and seen['waits'] and seen['names'] == self.acknowledgers() and not outsiders
         # Each WAL sender loads the configuration by itself.
-        acknowledging = {name for name, _, priority, _, _ in seen['standbys'] if priority and name in self.others}
+        acknowledging = {node for node, sender in senders.members.items() if sender['priority']}
         return {
             'position': {'identity': seen['identity'], 'epoch': History(0, seen['history'] or '').term(), 'offset': seen['offset']},
             'unit': 'bytes',
             'acknowledgers': {'nodes': sorted({*told.nodes, *acknowledging}), 'count': told.count if waits else 0},
-            'standbys': [{'node': name, 'offset': flushed, 'applied': replayed,
-                          'caught_up': state == 'streaming' and seen['offset'] - flushed <= CAUGHT_UP_BYTES}
-                         for name, state, _, flushed, replayed in seen['standbys']
-                         if name in self.others and state in ('streaming', 'catchup') and flushed is not None],
+            'standbys': [{'node': node, 'offset': sender['flushed'], 'applied': sender['replayed'],
+                          'caught_up': sender['state'] == 'streaming' and seen['offset'] - sender['flushed'] <= CAUGHT_UP_BYTES}
+                         for node, sender in senders.members.items() if sender['state'] != 'stopping' and sender['flushed'] is not None],
         }
 
-    def primary_state(self) -> tuple[Status, dict[str, Any]]:
-        answer = self.ask(f'{self.status_query()}; {PRIMARY}', self.place())
-        if not answer.ok:
-            raise self.ctx.KitError('TRANSIENT', f'cannot read the state of the primary: {row_of(answer)[1]}')
-        status, _, seen = answer.stdout.partition('\n{"names"')
-        return Status([status], self.settings()), json.loads('{"names"' + seen)
+    def primary_state(self) -> tuple[list[str], dict[str, Any], Senders]:
+        """The row of its status, the answer to PRIMARY, and its senders."""
+        for _attempt in range(2):  # a member whose sender is just ending has no slot any more
+            answer = self.ask(f'{self.status_query()}; {PRIMARY % self.role_query()}', self.place())
+            if not answer.ok:
+                raise self.ctx.KitError('TRANSIENT', f'cannot read the state of the primary: {row_of(answer)[1]}')
+            status, _, rest = answer.stdout.partition('\n{"names"')
+            seen = json.loads('{"names"' + rest)
+            senders = Senders(seen['senders'], self.others)
+            if not senders.outside_acknowledgers:
+                break
+        return [status], seen, senders
 
     def waits_for_standbys(self, seen: dict[str, Any]) -> bool:
         """Commits begin to wait only when the checkpointer has loaded the configuration. A new checkpoint proves that it has."""
@@ -260,18 +248,6 @@ class Primary(Replicated):
             return False  # the position must be read afterwards
         self.checkpoint(100)
         return False
-
-    def admit_standbys(self, comment: str | None) -> None:
-        """The comment on the role tells whether its password is current, and whether this server lets it in."""
-        secret = self.cluster.secret
-        wanted = f'made by ark for term {self.cluster.term}, password {fingerprint(secret)}'
-        if comment != wanted:
-            self.ctx.gate()
-            rules, error = self.query('show hba_file')
-            if not rules:
-                raise self.ctx.KitError('TRANSIENT', f'cannot find pg_hba.conf: {error}')
-            self.must(f'add ark_replicator to {rules[0]}', self.as_user('sh', '-ec', ADMIT, 'sh', rules[0]))
-            self.execute('set up the role ark_replicator', f'select pg_reload_conf();\n{REPLICATOR % (secret, wanted)}')
 
     def drop_slots(self, unused: dict[str, int | None]) -> None:
         """Of nodes that have left, and of those that keep so much WAL that the disk might fill."""

@@ -28,10 +28,6 @@ sync "$1" "$3"
 class Repairable(Streaming):
     """A server that may have to give up its own history."""
 
-    def control(self) -> dict[str, str]:
-        """What pg_controldata says; nothing if the control file cannot be read."""
-        return control_values(self.run('pg_controldata', '-D', self.data).stdout)
-
     def history(self, primary: str) -> dict[int, int]:
         """Where the primary's history leaves each earlier timeline."""
         its = self.ask_position(self.members[primary])
@@ -165,7 +161,3 @@ class Repairable(Streaming):
             return False
         history = self.history(primary)
         return bool(history) and mine.replayed > history.get(mine.reached[0], -1)
-
-
-def control_values(text: str) -> dict[str, str]:
-    return {name: value.strip() for name, _, value in (line.partition(':') for line in text.splitlines())}

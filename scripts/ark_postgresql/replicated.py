@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from ark_database.common import last_line
 from ark_postgresql.history import History, Terms
-from ark_postgresql.repair import Repairable, control_values
-from ark_postgresql.server import HUNG_SECONDS
+from ark_postgresql.repair import Repairable
+from ark_postgresql.senders import BY_SLOT, NAMING, ROLE
+from ark_postgresql.server import HUNG_SECONDS, control_values
 from ark_postgresql.slots import slot
 from ark_postgresql.streaming import Status
 from ark_postgresql.wal import lsn, lsn_text, record_end, segment, segments
@@ -17,7 +18,7 @@ from ark_postgresql.wal import lsn, lsn_text, record_end, segment, segments
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
     from typing import Literal
-    from ark import Context, CopyPosition, Replication
+    from ark import Context, CopyPosition, ExecResult, Replication
 
 # Flushes the files that the input names, and runs pg_waldump. Prints its exit code, and the length, position and type of the last record.
 LAST_RECORD = r'''xargs -0 sync -- || exit
@@ -59,7 +60,8 @@ class Replicated(Repairable):
     def __init__(self, ctx: Context, cluster: Replication) -> None:
         super().__init__(ctx)
         self.cluster = cluster
-        self.peer_user = 'ark_replicator'
+        self.peer_user = ROLE
+        self.named_after_nodes: list[str] = []  # the standbys that an earlier version of the kit runs
         self.source: str | None = None  # the node to receive from
         self.terms_file = f'{self.own}/terms'
         self.alone = f'{self.own}/alone'  # commits may not wait for standbys yet, whatever the configuration says
@@ -74,11 +76,13 @@ class Replicated(Repairable):
         """A standby waits for a name that no node can have, so that it acknowledges nothing if it is promoted by hand."""
         told = self.cluster.acknowledgers
         nodes, count = (told.nodes, told.count) if self.ctx.owner == self.ctx.node else ([], 1)
-        names = ', '.join(f'"{node}"' for node in nodes or ['no standby'])
+        awaited = [*map(slot, nodes), *(node for node in nodes if node in self.named_after_nodes)]
+        names = ', '.join(f'"{name}"' for name in awaited or ['no standby'])
         return f'ANY {count} ({names})' if count else ''
 
     def settings(self) -> dict[str, str]:
         return {**super().settings(), 'synchronous_standby_names': self.acknowledgers(), 'primary_slot_name': slot(self.ctx.node),
+                NAMING: BY_SLOT,
                 'primary_conninfo': self.following([self.members[self.source]], 'dbname=postgres') if self.source else ''}
 
     def defaults(self, settings: dict[str, str]) -> dict[str, str]:
@@ -107,7 +111,10 @@ class Replicated(Repairable):
 
     def execute(self, what: str, sql: str) -> str:
         self.ctx.gate()
-        return self.must(what, self.run('psql', '-XAtq', '-v', 'ON_ERROR_STOP=1', '-d', self.place(), text=sql, timeout=10000))
+        return self.must(what, self.script(sql))
+
+    def script(self, sql: str) -> ExecResult:
+        return self.run('psql', '-XAtq', '-v', 'ON_ERROR_STOP=1', '-d', self.place(), text=sql, timeout=10000)
 
     def running(self) -> Status | None:
         """The status of the server, if it answers."""

@@ -40,14 +40,22 @@ if [ -n "$commands" ]; then
 fi
 '''
 
-# Prints the title of each child of the process $1.
+# Prints the pid and the title of each child of the process $1.
 CHILDREN = r'''children=$(cat "/proc/$1/task/$1/children") || exit
-for pid in $children; do tr '\0' ' ' < "/proc/$pid/cmdline"; echo; done'''
+for pid in $children; do printf '%s ' "$pid"; tr '\0' ' ' < "/proc/$pid/cmdline"; echo; done'''
 
 STARTING = 'ark starts PostgreSQL'  # in server.log, before each start
 
 # Prints the end of each log file, as far as it is about the last start. PostgreSQL's first line names its compiler in every language.
-LOG_END = f'''for file; do tail -n 20 -- "$file" | tac | sed -E '/^{STARTING}$|PostgreSQL .*, compiled by /Q' | tac; done'''
+# An audited server logs several lines for each session of the kit.
+LOG_END = f'''for file; do tail -n 500 -- "$file" | tac | sed -E '/^{STARTING}$|PostgreSQL .*, compiled by /Q' |
+  grep -avE 'LOCATION:  |connection (received|auth)|disconnection: ' | head -n 20 | tac; done'''
+
+# What the kit's sessions rely on, whatever the server, the database or the role sets.
+SESSION = ' '.join(f'-c {setting}' for setting in [
+    'statement_timeout=4s', 'lock_timeout=0', 'idle_session_timeout=0', 'idle_in_transaction_session_timeout=0',
+    'default_transaction_read_only=off', r'default_transaction_isolation=read\ committed', 'search_path=pg_catalog',
+    'standard_conforming_strings=on', 'client_min_messages=error'])
 
 HUNG_SECONDS = 5  # for the shutdown of a server that does not answer
 
@@ -102,10 +110,10 @@ class Server(DataDirectory):
         if detached:
             argv = ['env', '-i', 'PATH=/usr/local/bin:/usr/bin:/bin', 'LC_MESSAGES=C', *argv]
         secret = self.ctx.param('password-secret')
-        environment = {'LC_ALL': 'C', 'PGOPTIONS': '-c statement_timeout=4s -c lc_messages=C'}
+        environment = {'LC_ALL': 'C', 'PGOPTIONS': f'{SESSION} -c lc_messages=C'}
         if remote and self.peer_password():  # only a superuser may set lc_messages
             secret = ''
-            environment.update(PGPASSWORD=self.peer_password(), PGOPTIONS='-c statement_timeout=4s')
+            environment.update(PGPASSWORD=self.peer_password(), PGOPTIONS=SESSION)
         return self.ctx.exec(argv, timeout=timeout or self.ctx.time_left(), user=self.user, cwd='/', env=environment, input=text,
                              secret_env={'PGPASSWORD': secret} if secret and not detached else {},
                              shared=detached)  # member and primary resource use one server
@@ -149,7 +157,7 @@ class Server(DataDirectory):
         """The last error since its last start, with its detail, or else the last line."""
         lines = self.as_user('sh', '-c', LOG_END, 'sh', *self.log_files()).stdout.splitlines()
         for line, after in reversed(list(zip(lines, [*lines[1:], '']))):
-            is_refused_client = 'FATAL:  the database system is ' in line
+            is_refused_client = 'FATAL:' in line and ' the database system is ' in line
             if not is_refused_client and any(word in line for word in ('ERROR:', 'FATAL:', 'PANIC:')):
                 detail = after.partition('DETAIL:')[2].strip()
                 return (f'{line.strip()}: {detail}' if detail else line.strip())[:300].rstrip('.')
@@ -194,6 +202,10 @@ class Server(DataDirectory):
         self.write(self.config, '# Written by ark. Your own settings belong in the file that is included here.\n'
                                 f'{config_lines(self.defaults(settings))}include {quoted(self.users_config())}\n{config_lines(settings)}')
 
+    def raised_limits(self, settings: dict[str, str]) -> dict[str, str]:
+        """What a start with these settings needs on its command line."""
+        return {}
+
     def launch(self, *options: str, **settings: str) -> None:
         """Starts it, in the role that its data directory shows, unless it runs already."""
         self.ctx.gate()
@@ -206,8 +218,9 @@ class Server(DataDirectory):
             self.must(f'create {self.sockets}', self.in_parent('install', '-d', '-o', self.user, self.sockets, of=self.sockets))
         self.unlock()
         self.as_user('sh', '-c', 'umask 077; rm -f "$1/current_logfiles"; echo "$2" >> "$1.ark/server.log"', 'sh', self.data, STARTING)
+        arguments = ' '.join(f'-c {name}={value}' for name, value in {'config_file': self.config, **self.raised_limits(settings)}.items())
         self.ctx.gate()
-        started = self.run('pg_ctl', '-D', self.data, '-l', f'{self.own}/server.log', '-o', f'-c config_file={self.config}',
+        started = self.run('pg_ctl', '-D', self.data, '-l', f'{self.own}/server.log', '-o', arguments,
                            '-s', *options, 'start', detached=True)
         if not started.ok and not self.alive():
             raise self.ctx.KitError('BROKEN', f'PostgreSQL did not start: {self.log_end() or last_line(started.stderr)}.'
@@ -227,9 +240,9 @@ class Server(DataDirectory):
         lock = f'{self.sockets}/.s.PGSQL.{self.port}.lock'
         self.delete(f'{self.data}/postmaster.pid', *([] if self.ctx.processes(pid_file=lock) else [lock]))
 
-    def readiness(self) -> int:
+    def readiness(self, at: Address | None = None) -> int:
         """0: it accepts connections, 1: it is starting or stopping, 2: it does not respond."""
-        return self.run('pg_isready', '-q', '-t', '2', '-d', self.place()).exit_code
+        return self.run('pg_isready', '-q', '-t', '2', '-d', self.place(at)).exit_code
 
     def hung(self) -> bool:
         row, error = self.query('select 1')
@@ -255,7 +268,10 @@ class Server(DataDirectory):
         self.end()
 
     def shut_down(self, seconds: int) -> None:
-        """PostgreSQL waits for its archiver without a limit. That gets the time between two checks, once all else is done."""
+        """PostgreSQL waits without a limit for its WAL senders and its archiver.
+
+        The senders of outsiders get the time until the first check. The archiver gets that between two, once all else is done.
+        """
         if [pid for pid in self.postmasters(self.user) if self.ctx.kill(pid, 'INT')]:
             for _ in range(60):  # pg_ctl looks only every 100 ms
                 self.ctx.sleep(10)
@@ -269,7 +285,10 @@ class Server(DataDirectory):
             if time.monotonic() >= deadline or not (stopped.timed_out or 'does not shut down' in stopped.stderr):
                 self.ctx.warn(f'PostgreSQL did not shut down and was killed: {last_line(stopped.stderr)}')
                 return
-            remains = self.remains_of_shutdown()
+            state, children = self.control(3000).get('Database cluster state', ''), self.children()
+            if state != 'shutting down':  # while it writes its last checkpoint, it waits for no sender
+                self.end_outside_senders(children or [])
+            remains = remains_of_shutdown(state, children)
             if was_done and remains is not None:
                 if 'archiver' in remains:
                     self.ctx.warn('PostgreSQL had shut down except for its archiver, which was ended. The WAL that is not archived'
@@ -293,14 +312,28 @@ class Server(DataDirectory):
     def request_stop(self, mode: str, seconds: int) -> ExecResult:
         return self.run('pg_ctl', '-D', self.data, '-m', mode, '-s', '-w', '-t', str(seconds), 'stop', timeout=(seconds + 2) * 1000)
 
-    def remains_of_shutdown(self) -> list[str] | None:
-        """The words in the titles of its processes; None until the last checkpoint is written and the WAL senders have ended."""
-        control = self.run('pg_controldata', '-D', self.data, timeout=3000).stdout.splitlines()
-        if not any(line.startswith('Database cluster state:') and 'shut down' in line for line in control):
-            return None
-        titles = [self.as_user('sh', '-c', CHILDREN, 'sh', str(pid)) for pid in self.postmasters()]
-        words = [word for each in titles for word in each.stdout.split()]
-        return words if all(each.ok for each in titles) and 'walsender' not in words else None
+    def control(self, timeout: int | None = None) -> dict[str, str]:
+        """What pg_controldata says; nothing if the control file cannot be read."""
+        return control_values(self.run('pg_controldata', '-D', self.data, timeout=timeout).stdout)
+
+    def children(self) -> list[list[str]] | None:
+        """The pid of each process, and the words of its title; None if they cannot be read."""
+        answers = [self.as_user('sh', '-c', CHILDREN, 'sh', str(pid)) for pid in self.postmasters()]
+        return [line.split() for each in answers for line in each.stdout.splitlines()] if all(each.ok for each in answers) else None
+
+    def has_standbys_as(self, user: str) -> bool:
+        return False
+
+    def end_outside_senders(self, children: list[list[str]]) -> None:
+        """A server that is stopping takes no query, but the title of a sender names its user and its client."""
+        ended = []
+        for pid, *title in children:
+            client = title[title.index('walsender') + 1:][:3] if 'walsender' in title else []
+            if client and not self.has_standbys_as(client[0]) and self.as_user('sh', '-c', 'kill "$1"', 'sh', pid).ok:
+                ended.append(' '.join(client))
+        if ended:
+            self.ctx.warn(f'receivers of WAL outside the cluster held up the shutdown, and were disconnected: {", ".join(ended)}.'
+                          ' Next: check that they have the last changes')
 
     def astray(self) -> list[Finding]:
         """What should not run on this node, for standby_check."""
@@ -360,6 +393,16 @@ def row_of(answer: ExecResult) -> tuple[list[str], str]:
     if answer.ok:
         return answer.stdout.rstrip('\n').split('|'), ''
     return [], 'timeout expired' if answer.timed_out else answer.stderr.partition('\n')[0]
+
+
+def control_values(text: str) -> dict[str, str]:
+    return {name: value.strip() for name, _, value in (line.partition(':') for line in text.splitlines())}
+
+
+def remains_of_shutdown(state: str, children: list[list[str]] | None) -> list[str] | None:
+    """The words in the titles of the processes; None until the last checkpoint is written and the WAL senders have ended."""
+    words = [word for child in children or [] for word in child]
+    return words if 'shut down' in state and children is not None and 'walsender' not in words else None
 
 
 def config_lines(settings: dict[str, str]) -> str:

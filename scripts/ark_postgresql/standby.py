@@ -5,9 +5,12 @@ from __future__ import annotations
 import json
 
 from ark_database.common import last_line
+from ark_postgresql.access import Access
 from ark_postgresql.history import HISTORY, History, terms_text
-from ark_postgresql.replicated import Disk, Replicated
-from ark_postgresql.server import quoted, row_of
+from ark_postgresql.replicated import Disk
+from ark_postgresql.restart import shortfall
+from ark_postgresql.senders import BY_SLOT, NAMING_IN_FORCE
+from ark_postgresql.server import quoted
 from ark_postgresql.slots import is_own, slot
 from ark_postgresql.streaming import Status
 
@@ -15,11 +18,20 @@ from ark_postgresql.streaming import Status
 FULL = """select count(*) >= current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
   - coalesce(current_setting('reserved_connections', true)::int, 0) from pg_stat_activity where backend_type = 'client backend'"""
 
+# Makes the slot {name}, unless it exists. PostgreSQL 18 refuses one that it has invalidated, so that is replaced.
+ATTACH = """select count(pg_drop_replication_slot(slot_name)) from pg_replication_slots
+  where slot_name = {name} and wal_status = 'lost' and not active;
+select count(pg_create_physical_replication_slot({name}, true)) where not exists (select from pg_replication_slots where slot_name = {name})"""
+
+# What stops a replay, by its wait event.
+HINDRANCES = {'RecoveryApplyDelay': 'recovery_min_apply_delay holds that back. Next: wait for the delay to pass, or remove the setting there',
+              'RecoveryPause': 'its replay is paused. Next, in psql there: SELECT pg_wal_replay_resume();'}
+
 # Empties the directory $1. PostgreSQL does not start with half a slot, but discards a directory that ends in .tmp.
 REMOVE_SLOTS = 'cd "$1"; for slot in *; do mv -T -- "$slot" "$slot.tmp"; done; sync .; rm -r -- *.tmp'
 
 
-class Standby(Replicated):
+class Standby(Access):
     """The copy of a node that does not own the resource."""
 
     def follow(self) -> None:
@@ -35,12 +47,16 @@ class Standby(Replicated):
             self.source = None
             status = self.stop_receiving(status)
             self.source = primary
-        if status and status.source and not (status.stale or 'primary_conninfo' in status.overridden or self.cluster.rebuild):
-            if status.overridden:
-                self.ctx.warn(status.override_warning(self))
-            self.write_password()  # the cluster key may have changed
-            self.drop_unused_slots(status)
-            return
+        if status and status.replay_waits_for == 'RecoveryPause' and (lacking := shortfall(self.control(), status.limits)):
+            self.ctx.log.warn(f'restarting the replica, whose replay needs the higher {", ".join(lacking)} of the primary')
+            status = None
+        if status and status.source:
+            if f'application_name={slot(self.ctx.node)} ' in status.values['primary_conninfo']:
+                self.name = slot(self.ctx.node)
+                status = Status(status.row, self.settings())
+            if not (status.stale or 'primary_conninfo' in status.overridden or self.cluster.rebuild):
+                self.keep_following(primary, status)
+                return
         if not status or not status.in_recovery:
             self.halt()
             status = None
@@ -57,6 +73,20 @@ class Standby(Replicated):
             if not self.cluster.rebuild:
                 raise
             self.ctx.warn(str(error))  # a failure would repeat the rebuild, and replace the old data that was kept
+
+    def keep_following(self, primary: str, status: Status) -> None:
+        self.write_password()  # the cluster key may have changed
+        naming = self.query_as_standby(f'select {NAMING_IN_FORCE}', primary)[0]
+        if naming and self.name_under(naming[0]) != self.name:  # the primary has another version of the kit now
+            self.name = self.name_under(naming[0])
+            self.reconfigure(**status.fixed)
+        self.drop_unused_slots(status)
+        self.admit(status.rules_file)
+        self.warn_of_settings(status)
+
+    def warn_of_settings(self, status: Status) -> None:
+        if warning := status.warning(self):
+            self.ctx.warn(warning)
 
     def join(self, primary: str, theirs: History, status: Status | None) -> None:
         """Rewinds the copy if it has diverged, and connects it."""
@@ -99,15 +129,20 @@ class Standby(Replicated):
             raise self.ctx.KitError('TRANSIENT', f'{why}. Next: read {self.log_files()[-1]}')
 
     def follows(self, primary: str) -> bool:
-        attempts = 0
+        """Waits as long as it replays its own WAL, because PostgreSQL connects only afterwards."""
+        attempts, hindrance = 0, None
         while attempts < 30:
             self.ctx.sleep(max(60, 20 + 20 * attempts))  # it needs that long to connect, and a query competes with it
             status = self.status()
             if 'primary_conninfo' in status.overridden:
                 self.reset_conninfo()
             elif status.source:
+                self.warn_of_settings(status)
                 return True
-            attempts = min(attempts + 1, 15) if status.replaying else attempts + 1
+            hindrance = HINDRANCES.get(status.replay_waits_for or '')
+            attempts = min(attempts + 1, 15) if status.replaying and not hindrance else attempts + 1
+        if hindrance:
+            raise self.ctx.KitError('TRANSIENT', f'it connects to {primary} only after it has replayed its own WAL, and {hindrance}')
         return False
 
     def remove_slots_of_primary(self, primary: str) -> None:
@@ -128,20 +163,20 @@ class Standby(Replicated):
                 if not is_own(name):
                     self.ctx.warn(f'the unused replication slot {name} was dropped: it kept {kept >> 20} MB of WAL, more than max-keep-wal')
 
-    def query_as_standby(self, sql: str, primary: str) -> tuple[list[str], str]:
-        """By a replication connection, which does not count against max_connections."""
-        return row_of(self.ask(sql, self.place(self.members[primary], 'replication=database'), remote=True))
-
     def attach(self, primary: str) -> History:
-        """Makes this node's slot on the primary, and returns the primary's history."""
-        name, (address, port) = quoted(slot(self.ctx.node)), self.members[primary]
-        row, error = self.query_as_standby(f'select count(pg_create_physical_replication_slot({name}, true)) where not exists'
-                                           f' (select from pg_replication_slots where slot_name = {name}); {HISTORY}', primary)
+        """Makes this node's slot on the primary, takes the name that the primary waits for, and returns the primary's history."""
+        (address, port), own = self.members[primary], ATTACH.format(name=quoted(slot(self.ctx.node)))
+        row, error = self.query_as_standby(f'{own}; select {NAMING_IN_FORCE}, ({HISTORY})', primary)
         if not row:
-            raise self.ctx.KitError('TRANSIENT', f'cannot reach the primary on {primary}: {error}. Next: check that {address} lets'
-                                                 f' port {port} in, and listen_addresses there')
-        timeline, text = json.loads(last_line('|'.join(row)))
+            raise self.ctx.KitError('TRANSIENT', self.refusal(primary, error) or f'cannot reach the primary on {primary}: {error}. Next:'
+                                    f' check that {address} lets port {port} in, and listen_addresses there')
+        naming, _, history = last_line('|'.join(row)).partition('|')
+        self.name = self.name_under(naming)
+        timeline, text = json.loads(history)
         return History(int(timeline, 16), text or '')
+
+    def name_under(self, naming: str) -> str:
+        return slot(self.ctx.node) if naming == BY_SLOT else self.ctx.node
 
     def divergence(self, primary: str, disk: Disk, history: History) -> tuple[int, int] | None:
         """Where the copy leaves the primary's history. It must not connect then: it could acknowledge what it cannot replay."""

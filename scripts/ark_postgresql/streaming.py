@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import json
 
-from ark_postgresql.server import END, Server, quoted
+from ark_postgresql.restart import CONFIGURED, LIMIT_NAMES, LIMITS, PENDING, shortfall
+from ark_postgresql.server import END, Server, control_values, quoted
 from ark_postgresql.slots import STANDBY_SLOTS
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -51,7 +52,9 @@ STATUS = f"""select json_build_object('in_recovery', pg_is_in_recovery(), 'synch
                  where state = 'streaming' and flush_lsn is not null and not pg_is_in_recovery() group by 1) as standbys),
   'replayed', coalesce(pg_last_wal_replay_lsn(), '0/0') - '0/0', 'replaying', pg_last_wal_receive_lsn() is null,
   'receiver_pid', (select max(pid) from pg_stat_activity where backend_type = 'walreceiver'),
-  'config_file', current_setting('config_file'),
+  'replay_waits_for', (select max(wait_event) from pg_stat_activity where backend_type = 'startup'),
+  'config_file', current_setting('config_file'), 'rules_file', current_setting('hba_file'), 'pending', ({PENDING}),
+  'limits', (select json_object_agg(name, current_setting(name)) from unnest(array[{LIMIT_NAMES}]) as name),
   'unused_slots', ({STANDBY_SLOTS}),
   'fixed', (select json_object_agg(name, current_setting(name))
             from unnest(array['wal_level', 'hot_standby', 'recovery_target_timeline']) as name),
@@ -76,6 +79,7 @@ class Status:
     """What a server says about replication, and how its settings differ from those of the kit."""
 
     def __init__(self, row: list[str], wanted: dict[str, str]) -> None:
+        self.row = row
         fields = json.loads('|'.join(row))
         receiver = fields['receiver']
         self.in_recovery: bool = fields['in_recovery']
@@ -86,6 +90,10 @@ class Status:
         self.replayed: int = fields['replayed']
         self.replaying: bool = fields['replaying']  # it has not asked for WAL since its start
         self.receiver_pid: int | None = fields['receiver_pid']
+        self.replay_waits_for: str | None = fields['replay_waits_for']  # a wait event
+        self.rules_file: str = fields['rules_file']
+        self.limits: dict[str, str] = fields['limits']
+        self.pending: dict[str, bool] = fields['pending'] or {}  # settings that await a restart, and whether the kit has raised each
         self.unused_slots: dict[str, int] = fields['unused_slots'] or {}  # of a standby; the bytes of WAL that each keeps
         self.reads_kit_file: bool = fields['config_file'].endswith('.ark/postgresql.conf')  # not if it was started by hand
         self.fixed: dict[str, str] = fields['fixed']  # settings that a reload must repeat, because only a start changes them
@@ -112,6 +120,13 @@ class Status:
                     ' SELECT name, source, sourcefile FROM pg_settings;')
         return ''
 
+    def warning(self, server: Server) -> str:
+        """With the policy replication."""
+        if self.overridden or not self.reads_kit_file or not self.pending:
+            return self.override_warning(server)
+        raised = '. A replica keeps the limits of its primary while those are higher' if any(self.pending.values()) else ''
+        return f'settings on {server.ctx.node} await a restart: {", ".join(sorted(self.pending))}{raised}. Next: ark data restart {server.ctx.tag}'
+
 
 class Streaming(Server):
     """A server that is a primary or a standby."""
@@ -130,6 +145,7 @@ class Streaming(Server):
             raise ctx.KitError('DENIED', f'{ctx.node} is not among the members {", ".join(self.members)}; set: members')
         self.port = self.members[ctx.node][1]
         self.others = {node: place for node, place in self.members.items() if node != ctx.node}
+        self.name = ctx.node  # its application_name
         self.signal = f'{self.data}/standby.signal'
         self.claim = f'{self.own}/primary'
         self.rewinding = f'{self.own}/rewinding'
@@ -162,7 +178,7 @@ class Streaming(Server):
     def following(self, places: list[Address], *more: str) -> str:
         """The WAL receiver ignores connect_timeout: only tcp_user_timeout gets it past a dead address."""
         password = [f'passfile={self.own}/pgpass'] if self.ctx.param('password-secret') or self.peer_password() else []
-        return self.conninfo(places, f'application_name={self.ctx.node} tcp_user_timeout=3000', *password, *more)
+        return self.conninfo(places, f'application_name={self.name} tcp_user_timeout=3000', *password, *more)
 
     def settings(self) -> dict[str, str]:
         names = ', '.join(f'"{node}"' for node in sorted(self.others))
@@ -181,6 +197,16 @@ class Streaming(Server):
             more['wal_level'] = 'logical' if level.strip() == 'logical' else 'replica'
         super().configure(max_wal_senders='10', **more)
         self.write_password()
+
+    def raised_limits(self, settings: dict[str, str]) -> dict[str, str]:
+        """A hot standby does not start below the limits of its primary. The command line overrides ALTER SYSTEM, too."""
+        if settings.get('hot_standby') == 'off' or not self.ctx.exists(self.signal):
+            return {}
+        configured = self.as_user('sh', '-c', CONFIGURED, 'sh', self.program('postgres'), self.data, self.config, *LIMITS)
+        return shortfall(self.control(), control_values(self.must('read the configuration', configured)))
+
+    def has_standbys_as(self, user: str) -> bool:
+        return user == self.peer_user
 
     def write_password(self) -> None:
         secret, password = self.ctx.param('password-secret'), self.peer_password()

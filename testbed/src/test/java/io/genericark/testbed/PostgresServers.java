@@ -6,6 +6,7 @@ import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
+import io.genericark.testing.HardenedPostgresql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,14 +42,16 @@ final class PostgresServers implements DatabaseServers {
         }
     }
 
-    /** Writes a configuration that adds a WAL archive to the one in the node's data directory. */
+    /** Writes a configuration that adds hardening and a WAL archive to the one in the node's data directory. */
     Path configWithArchive(NodeId node) throws IOException {
         Files.setOwner(Files.createDirectories(root.resolve("archive")), Files.getOwner(sockets()));
         showArchive();
         return Files.writeString(
                 data(node).resolveSibling("archive.conf"),
-                """
+                HardenedPostgresql.SETTINGS
+                        + """
                 include '@DATA@/postgresql.conf'
+                wal_level = logical
                 archive_mode = on
                 archive_command = 'test ! -f @ROOT@/archive/%f && cp %p @ROOT@/archive/new.$$ && mv @ROOT@/archive/new.$$ @ROOT@/archive/%f'
                 restore_command = 'cp @ROOT@/restore/%f %p 2>/dev/null'
@@ -84,14 +87,30 @@ final class PostgresServers implements DatabaseServers {
     @Override
     public void backUp(NodeId node) throws IOException, InterruptedException {
         var program = PROGRAMS.resolve("pg_basebackup").toString();
-        var place = "host=" + sockets() + " port=" + port(node) + " user=" + USER;
         Debian.must(List.of(
-                "setpriv", "--reuid", USER, "--", program, "-d", place, "-t", "blackhole", "-X", "none", "-c", "fast"));
+                "setpriv",
+                "--reuid",
+                USER,
+                "--",
+                program,
+                "-d",
+                place(node),
+                "-t",
+                "blackhole",
+                "-X",
+                "none",
+                "-c",
+                "fast"));
     }
 
     @Override
     public void doRoutineWork(NodeId node) throws IOException, InterruptedException {
         must(node, "checkpoint; select pg_reload_conf(), pg_stat_reset(), pg_database_size('postgres')");
+    }
+
+    /** How a program on its machine connects to a server. */
+    String place(NodeId node) {
+        return "host=%s port=%d user=%s dbname=postgres".formatted(sockets(), port(node), USER);
     }
 
     Path sockets() {
@@ -165,7 +184,8 @@ final class PostgresServers implements DatabaseServers {
     private static Debian.Said psql(int seconds, String place, String statement)
             throws IOException, InterruptedException {
         var program = PROGRAMS.resolve("psql").toString();
-        var target = place + " user=" + USER + " dbname=postgres connect_timeout=2";
+        var target = place + " user=" + USER + " dbname=postgres connect_timeout=2 options='"
+                + HardenedPostgresql.SESSION + "'";
         return Debian.run(
                 seconds,
                 List.of(
@@ -194,7 +214,10 @@ final class PostgresServers implements DatabaseServers {
 
     @Override
     public boolean isStreaming(NodeId primary, Set<NodeId> standbys) throws IOException, InterruptedException {
-        return sql(20, primary, "select count(*) from pg_stat_replication where state = 'streaming'")
+        return sql(
+                        20,
+                        primary,
+                        "select count(*) from pg_stat_replication where state = 'streaming' and usename = 'ark_replicator'")
                 .text()
                 .equals(Integer.toString(standbys.size()));
     }
@@ -254,7 +277,9 @@ final class PostgresServers implements DatabaseServers {
     @Override
     public String log(NodeId node) {
         try (Stream<String> lines = Files.lines(Path.of(data(node) + ".ark", "server.log"))) {
-            return lines.filter(line -> !line.contains("could not connect")).collect(Collectors.joining("\n"));
+            return lines.filter(line -> !line.matches(
+                            ".*(could not connect|LOCATION:|connection (received|auth)|disconnection:).*"))
+                    .collect(Collectors.joining("\n"));
         } catch (IOException none) {
             return "";
         }

@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.replica.CopyStatus;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.replication.ReplicationPolicy.Mode;
+import io.genericark.core.resource.DataState;
 import io.genericark.demo.cluster.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -166,6 +168,32 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
     }
 
     @Test
+    void anOutsiderThatAcknowledgesIsAnErrorAndNoReplicaIsCurrent() throws Exception {
+        var name = servers.must(A, "select min(application_name) from pg_stat_replication where state = 'streaming'");
+        var receive = "mkdir \"$1\"; exec \"$0\"/pg_receivewal --synchronous -D \"$1\" -d \"$2\"";
+        var outsider = new ProcessBuilder(
+                        "setpriv",
+                        "--reuid=postgres",
+                        "sh",
+                        "-ec",
+                        receive,
+                        PostgresServers.PROGRAMS.toString(),
+                        servers.sockets().resolve("outsider").toString(),
+                        servers.place(A) + " application_name=" + name)
+                .start();
+        try {
+            awaitAnswer(cluster.node(C), "status", "error", "acknowledges commits in place of a replica");
+            eventually()
+                    .until(() -> CopyStatus.of(database.state(), PG).stream()
+                            .allMatch(copy -> copy.node().equals(A) || copy.state() == DataState.OUTDATED));
+            System.out.print(cluster.node(C).ark("status"));
+        } finally {
+            outsider.destroyForcibly().waitFor();
+        }
+        database.assertNothingIsLost(A);
+    }
+
+    @Test
     void aSwitchoverNamesTheSlotsThatStayBehind() throws Exception {
         servers.must(A, "select pg_create_physical_replication_slot('barman', true)");
 
@@ -245,6 +273,8 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
         var tag = new Tag("older");
         try (var older = new ReplicatedPostgresql(cluster, NODES, root, tag)) {
             older.servers.initialise(A);
+            Files.writeString(
+                    older.servers.data(A).resolve("postgresql.auto.conf"), "default_transaction_read_only = off\n");
             for (var node : NODES) {
                 older.define(new Tag("older-" + node), List.of(node), Map.of("mode", "streaming", "role", "member"));
             }

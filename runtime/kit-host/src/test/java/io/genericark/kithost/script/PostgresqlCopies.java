@@ -12,6 +12,7 @@ import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Acknowledgers;
 import io.genericark.api.Replicable.Position;
 import io.genericark.kitclient.protocol.Python;
+import io.genericark.testing.HardenedPostgresql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real servers under {@code postgresql.py} with the policy {@code replication} and a WAL archive. The test stands in for the cluster's log. */
+/** Hardened servers under {@code postgresql.py} with the policy {@code replication} and a WAL archive. The test stands in for the cluster's log. */
 abstract class PostgresqlCopies {
 
     static final String USER = "postgres";
@@ -51,6 +52,7 @@ abstract class PostgresqlCopies {
     final List<Process> sessions = new ArrayList<>();
     Path root = Path.of("");
     Path archive = Path.of("");
+    boolean isHardened = true;
     String settings = ARCHIVE;
     final Map<String, String> moreParameters = new HashMap<>();
     String programs = Services.CHOSEN_POSTGRESQL;
@@ -58,6 +60,7 @@ abstract class PostgresqlCopies {
     Optional<String> owner = Optional.empty();
     Optional<Position> floor = Optional.empty();
     Acknowledgers acknowledgers = ALONE;
+    Ownership.Cause cause = Ownership.Cause.FAILOVER;
     long term;
     String secret = "the-first-secret";
 
@@ -102,10 +105,10 @@ abstract class PostgresqlCopies {
         Services.run(USER, List.of("cp", "-a", original.toString(), first.data.toString()));
         Files.writeString(
                 first.data.resolve("postgresql.conf"),
-                settings.replace("@ARCHIVE@", archive.toString()),
+                (isHardened ? HardenedPostgresql.SETTINGS : "") + settings.replace("@ARCHIVE@", archive.toString()),
                 StandardOpenOption.APPEND);
         promote(first);
-        first.ask("create table t (n int)");
+        first.ask("create table t (n int); " + (isHardened ? HardenedPostgresql.POLICIES : ""));
         for (Node other : others) {
             assertThat(replicable.position(other.context())).isEmpty();
             other.follow();
@@ -133,14 +136,14 @@ abstract class PostgresqlCopies {
         owner = Optional.of(node.name);
         acknowledgers = next;
         term++;
-        kit.restore(node.context());
-        assertThat(replicable.lead(node.context()).position().epoch()).isEqualTo(term);
+        node.ownKit.restore(node.context());
+        assertThat(node.lead().position().epoch()).isEqualTo(term);
     }
 
     /** Until the primary says that its commits wait for this standby. */
     void waitFor(Node primary, Node standby) {
         acknowledgers = new Acknowledgers(List.of(standby.name), 1);
-        eventually().until(() -> replicable.lead(primary.context()).acknowledgers(), acknowledgers::equals);
+        eventually().until(() -> primary.lead().acknowledgers(), acknowledgers::equals);
     }
 
     /** A new row arrives, and the standby has no other rows than the primary. */
@@ -148,6 +151,17 @@ abstract class PostgresqlCopies {
         String rows = "select string_agg(n::text, ' ' order by n) from t";
         primary.ask("insert into t select 100 + count(*) from t");
         standby.awaitAnswer(rows, primary.ask(rows));
+    }
+
+    /** Runs a client until the test ends. */
+    Process start(List<String> command) throws IOException {
+        List<String> argv = new ArrayList<>(List.of("setpriv", "--reuid", USER, "--"));
+        argv.addAll(command);
+        sessions.add(new ProcessBuilder(argv)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start());
+        return sessions.getLast();
     }
 
     static Path open(Path path) throws IOException {
@@ -169,6 +183,7 @@ abstract class PostgresqlCopies {
         final Path own;
         final int port = FreePort.next();
         final List<ContractContext> actions = new ArrayList<>();
+        RecoveryKit ownKit = kit;
 
         Node(String name) throws IOException {
             this.name = name;
@@ -184,7 +199,7 @@ abstract class PostgresqlCopies {
 
         ContractContext context(boolean rebuild) throws KitException {
             actions.add(unreplicated()
-                    .owned(new Ownership(owner, Optional.empty(), Optional.empty(), Ownership.Cause.FAILOVER))
+                    .owned(new Ownership(owner, Optional.empty(), Optional.empty(), cause))
                     .replicated(new Replicable.Context(Map.of(), term, acknowledgers, floor, false, rebuild, secret)));
             return actions.getLast();
         }
@@ -211,7 +226,21 @@ abstract class PostgresqlCopies {
         }
 
         Position position() throws KitException {
-            return replicable.position(context()).orElseThrow();
+            return ((Replicable) ownKit).position(context()).orElseThrow();
+        }
+
+        Replicable.Status lead() throws KitException {
+            return ((Replicable) ownKit).lead(context());
+        }
+
+        /** Of a standby, as {@code ark data restart} does it. */
+        ContractContext restart() throws KitException {
+            replicable.unfollow(context());
+            return follow();
+        }
+
+        void configure(String lines) throws IOException {
+            Files.writeString(data.resolve("postgresql.conf"), lines + "\n", StandardOpenOption.APPEND);
         }
 
         /** As an administrator or a cron job does them on every server. */
@@ -221,7 +250,7 @@ abstract class PostgresqlCopies {
 
         ContractContext follow() throws KitException {
             ContractContext context = context();
-            replicable.follow(context);
+            ((Replicable) ownKit).follow(context);
             return context;
         }
 
@@ -234,8 +263,12 @@ abstract class PostgresqlCopies {
             return Services.pid(data.resolve("postmaster.pid"));
         }
 
+        String place() {
+            return "host=%s port=%d dbname=postgres options='%s'".formatted(home, port, HardenedPostgresql.SESSION);
+        }
+
         List<String> psql(String sql) {
-            return List.of(program("psql"), "-XAtqd", "host=" + home + " port=" + port, "-c", sql);
+            return List.of(program("psql"), "-XAtqd", place(), "-c", sql);
         }
 
         String ask(String sql) throws Exception {
@@ -244,12 +277,7 @@ abstract class PostgresqlCopies {
 
         /** Runs the statement in a transaction that stays open. */
         void hold(String sql) throws IOException {
-            List<String> argv = new ArrayList<>(List.of("setpriv", "--reuid", USER, "--"));
-            argv.addAll(psql(sql + "; select pg_sleep(600)"));
-            sessions.add(new ProcessBuilder(argv)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start());
+            start(psql(sql + "; select pg_sleep(600)"));
             awaitAnswer("select count(*) from pg_stat_activity where wait_event = 'PgSleep'", "1");
         }
 

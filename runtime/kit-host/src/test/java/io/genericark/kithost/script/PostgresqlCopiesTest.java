@@ -338,7 +338,7 @@ class PostgresqlCopiesTest extends PostgresqlCopies {
         for (Node node : List.of(b, a)) { // one that runs, and one that is stopped
             b.position();
             promote(node, new Acknowledgers(List.of("node-x"), 1));
-            assertThat(node.ask("show synchronous_standby_names")).isEqualTo("ANY 1 (\"node-x\")");
+            assertThat(node.ask("show synchronous_standby_names")).startsWith("ANY 1 (\"ark_node_x_");
         }
     }
 
