@@ -1,11 +1,11 @@
-# shellcheck shell=sh disable=SC2034,SC2154
+# shellcheck shell=sh disable=SC2034,SC2086,SC2154
 # The state of the DRBD resource $resource; sourced by all executables of this kit.
 
 set -f
 PATH=$PATH:/usr/sbin:/sbin
 resource=${ARK_PARAM_RESOURCE:-${DRBD_RESOURCE:-}}
 
-# For letgo and the handler, which get no parameters: the file owned/RESOURCE has the tag from restore until remove.
+# For letgo and the handler, which get no parameters: the file owned/RESOURCE has the tag for as long as the resource may be primary.
 notes=/run/ark-drbd
 
 fail() {
@@ -38,32 +38,61 @@ order_shutdown() {
   fi
 }
 
-# Sets role (empty while the resource is down), suspended, connection, peer_role, minors, disk and peer_disk.
-# Of several volumes, one that is not up to date counts. Fails when DRBD cannot be asked.
+# Reads what the kernel reports. Fails when DRBD cannot be asked. Of several volumes, one that is not up to date counts.
+#   role        empty while the resource is down
+#   suspended   no, or the reasons
+#   quorum      yes or no
+#   disk        the state of this copy
+#   writable    yes if a volume has a good disk here, and so can be written without a peer
+#   client      yes if this host is diskless on purpose, as a tiebreaker is
+#   minors      of the volumes
+#   peers       a word ID,NAME,CONNECTION,ROLE,DISK for each peer with a copy; DRBD 8.4 has - as ID and NAME
+#   clients     the same for the diskless ones
 read_state() {
-  role='' suspended=no connection=StandAlone peer_role=Unknown minors='' disk='' peer_disk=''
-  [ -d /sys/module/drbd ] || return 0
-  events=$(drbdsetup events2 --now all) || return
-  while read -r _ object name fields; do
-    [ "$name" = "name:$resource" ] || continue
-    for field in $fields; do
-      value=${field#*:}
-      case $object,${field%%:*} in
-        resource,role) role=$value ;;
-        resource,suspended) suspended=$value ;;
-        connection,connection) connection=$value ;;
-        connection,role) peer_role=$value ;;
-        device,minor) minors="$minors $value" ;;
-        device,disk) case $disk in '' | UpToDate) disk=$value ;; esac ;;
-        peer-device,peer-disk) case $peer_disk in '' | UpToDate) peer_disk=$value ;; esac ;;
-      esac
-    done
-  done <<END
-$events
+  events=
+  [ ! -d /sys/module/drbd ] || events=$(drbdsetup events2 --now all) || return
+  summary=$(printf '%s\n' "$events" | awk -v resource="$resource" -f "$kit/events.awk") || return
+  { read -r suspended quorum disk writable client role; read -r minors; read -r peers; read -r clients; } <<END
+$summary
 END
-  : "${disk:=Diskless}" "${peer_disk:=DUnknown}"
-  if [ "$connection" = Connected ] && is_split; then rm -f "$notes/split/$resource"; fi
+  for peer in $peers; do
+    select_peer "$peer"
+    if ! peer_is_away && [ -e "$notes/split/$resource@$peer_id" ]; then rm -f "$notes/split/$resource@$peer_id"; fi
+  done
+  if [ -e "$notes/split/$resource" ] && is_connected; then rm -f "$notes/split/$resource"; fi
 }
+
+# select_peer WORD: sets the variables for a word of $peers or $clients.
+select_peer() {
+  IFS=,
+  set -- $1
+  unset IFS
+  peer_id=$1 peer_name=$2 connection=$3 peer_role=$4 peer_disk=$5
+}
+
+# any_peer CONDITION WORD...: whether the condition holds for one of these peers, which is then selected.
+any_peer() {
+  condition=$1
+  shift
+  for candidate; do
+    select_peer "$candidate"
+    "$condition" && return
+  done
+  return 1
+}
+
+peer_is_away() { [ "$connection" != Connected ]; }
+peer_is_primary() { [ "$peer_role" = Primary ]; }
+peer_is_current() { [ "$peer_disk" = UpToDate ]; }
+peer_is_split() { peer_is_away && { [ -e "$notes/split/$resource@$peer_id" ] || [ -e "$notes/split/$resource" ]; }; }
+
+# DRBD names a peer after its host, which may have a domain.
+peer_is_node() { [ "$peer_name" = "$node" ] || [ "${peer_name%%.*}" = "$node" ]; }
+peer_is_any_node() { for node in $ARK_PEERS; do peer_is_node && return; done; return 1; }
+
+has_one_peer() { [ "$peers" = "${peers% *}" ]; }
+is_connected() { ! any_peer peer_is_away $peers; }
+is_writing() { [ "$role" = Primary ] && [ "$suspended" = no ] && [ "$writable" = yes ]; }
 
 require_state() {
   require_valid_name
@@ -73,8 +102,9 @@ require_state() {
   exit $((status > 128 ? status : 1))
 }
 
-is_split() {
-  [ -e "$notes/split/$resource" ]
+# An action that is killed must not leave half a note: letgo would skip the resource.
+note_owner() {
+  mkdir -p "$notes/owned" && printf '%s\n' "$ARK_TAG" >"$notes/owned/.$resource" && mv -f "$notes/owned/.$resource" "$notes/owned/$resource"
 }
 
 # end_split LOSER WINNER
@@ -89,46 +119,13 @@ may_promote() {
 
 # What keeps this copy from being promoted, with the next step.
 why_not_promoted() {
-  case $disk in
-    Outdated | Inconsistent)
+  case $disk,$client in
+    *,yes) echo "$ARK_NODE is a diskless host of $resource, so it cannot own it. Next: ark resource unextend $ARK_TAG $ARK_NODE --hierarchy" ;;
+    Outdated,* | Inconsistent,*)
       echo "the copy of $resource on $ARK_NODE is $disk: it lacks writes. Next: let it synchronise with its peer;" \
         "to use it as it is: drbdadm primary --force $resource; drbdadm secondary $resource" ;;
     *) echo "$resource has no disk on $ARK_NODE: it is $disk. Next: see dmesg, repair the disk, then: drbdadm attach $resource" ;;
   esac
-}
-
-# Prints what in the configuration could lose acknowledged writes, as preflight does.
-check_configuration() {
-  if ! dump=$(drbdadm dump "$resource" 2>&1); then
-    echo "error: drbdadm does not know $resource: $(echo "$dump" | tail -n 1). Next: drbdadm dump $resource"
-    return
-  fi
-  # drbdadm dump prints the common section only with all resources
-  settings=$(drbdadm dump all 2>/dev/null | sed -n '/^common {/,/^}/p'; echo "$dump")
-  [ "$(setting fencing)" = resource-and-stonith ] ||
-    echo "error: $resource would write alone without telling the cluster. Next: in its section disk (DRBD 9: net), set: fencing resource-and-stonith;"
-  case $(setting fence-peer) in
-    *'/handler fence-peer'*) ;;
-    *) echo "error: $resource has no handler that tells the cluster of a lost peer. Next: in its section handlers, set: fence-peer \"$kit/handler fence-peer\";" ;;
-  esac
-  case $(setting allow-two-primaries) in
-    '' | no) ;;
-    *) echo "error: $resource allows two primaries. Next: delete allow-two-primaries from its configuration" ;;
-  esac
-  case $(setting split-brain) in
-    *'/handler split-brain'*) ;;
-    *) echo "warning: a split brain of $resource would look like a lost connection. Next: in its section handlers, set: split-brain \"$kit/handler split-brain\";" ;;
-  esac
-  case $(setting protocol) in
-    '' | C) ;;
-    A) echo "error: $resource has protocol A, which DRBD refuses together with resource-and-stonith. Next: set protocol C" ;;
-    *) echo "warning: $resource replicates asynchronously: a failover can lose its last writes. Next: set protocol C, unless that is intended" ;;
-  esac
-}
-
-# The last value of a setting; "yes" for one without a value.
-setting() {
-  echo "$settings" | sed -n "s/^[[:space:]]*$1;/yes/p; s/^[[:space:]]*$1[[:space:]][[:space:]]*\(.*\);.*/\1/p" | tail -n 1
 }
 
 # Sets now to the seconds since the boot.
@@ -136,13 +133,18 @@ read_clock() {
   IFS=. read -r now _ </proc/uptime
 }
 
-# Waits some seconds for whatever has the device open, such as a mount that is being released.
+# demote [STEP]: succeeds only when the kernel reports another role. Waits some seconds for whatever has the device open, such as a mount
+# that is being released. STEP runs before each attempt.
 demote() {
   read_clock
   end=$((now + 5))
-  until said=$(drbdadm secondary "$resource" 2>&1); do
+  while [ "$role" = Primary ]; do
+    "${1:-:}"
+    said=$(drbdadm secondary "$resource" 2>&1)
+    require_state
+    [ "$role" = Primary ] || break
     read_clock
-    [ "$now" -lt $end ] || fail "$resource stays primary: $(echo "$said" | head -n 1). Next: end what uses it: fuser -vm $(drbdadm sh-dev "$resource" | head -n 1)"
+    [ "$now" -lt $end ] || fail "$resource stays primary: $(echo "$said" | head -n 1). Next: end what uses it: fuser -vm /dev/drbd${minors%% *}"
     sleep 0.1
   done
 }

@@ -39,7 +39,8 @@ public interface DataCheck {
      * is closed. Same threads, deadline and errors as {@link RecoveryKit#quickCheck}.
      *
      * @param ctx the resource and the conditions of this call
-     * @return the copies whose state is known, including that of this node; the others keep the state that they had
+     * @return the copies whose state is known, including that of this node. The others keep the state that they had, so a lost peer may be
+     *     left out only while no write can be acknowledged without it
      * @throws KitException if it could not be checked; all copies keep their state then
      */
     List<Copy> dataCheck(KitContext ctx) throws KitException;

@@ -195,8 +195,30 @@ class DrbdKitIT {
         assertThat(two.does("kit standbyCheck; " + SERVE + "; cat /mnt/e")).isEqualTo("chosen");
     }
 
+    /** The file has the fencing policy, but no "drbdadm adjust" has followed. So DRBD neither holds writes back nor calls the handler. */
     @Test
     @Order(8)
+    void aLinkThatIsLostUnderDontCareLeavesThePeerOutdated() throws IOException {
+        one.does("drbdsetup disk-options 0 --fencing=dont-care");
+        two.does("drbdsetup disk-options 0 --fencing=dont-care");
+        assertThat(two.does("kit preflight")).startsWith("error: r0 runs with fencing dont-care");
+
+        two.does("rm -f /tmp/asked; ip link set eth0 down; echo unreplicated >/mnt/f; sync; [ ! -e /tmp/asked ]");
+        assertThat(two.does("kit dataCheck")).startsWith("node-2 current\nnode-1 outdated: it is not connected");
+        assertThat(two.does(LEAVE + "; cat /tmp/asked")).isEqualTo("data outdate disk-r0");
+
+        one.await("[ $(drbdadm dstate r0) = UpToDate/DUnknown ]");
+        assertThat(one.fails("touch /tmp/refuse; kit restore")).contains("DRBD does not promote r0");
+        assertThat(one.does("kit remove; rm /tmp/refuse; kit preflight")).isEmpty();
+
+        two.does("ip link set eth0 up; drbdadm adjust r0; " + SERVE);
+        two.await(BOTH_CURRENT);
+        two.does(LEAVE);
+        assertThat(one.does(SERVE + "; cat /mnt/f")).isEqualTo("unreplicated");
+    }
+
+    @Test
+    @Order(9)
     void aPrimaryWhoseDiskIsFullGoesOnWithThatOfItsPeer() throws IOException {
         var thin =
                 "mkdir /thin; mount -t tmpfs -o size=%s thin /thin; truncate -s 16M /thin/disk; losetup /dev/loop0 /thin/disk;"

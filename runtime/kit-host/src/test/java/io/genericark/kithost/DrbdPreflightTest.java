@@ -23,7 +23,7 @@ class DrbdPreflightTest {
                 .executable("bin", "getenforce", "echo " + mode)
                 .executable("bin", "stat", stat)
                 .executable("bin", "semodule", semodule)
-                .executable("bin", "drbdadm", "echo '  protocol " + protocol + ";'")
+                .executable("bin", "drbdadm", "echo 'resource r0 { net { protocol " + protocol + "; } }'")
                 .executable("bin", "drbdsetup", "exit 0")
                 .executable("bin", "modprobe", "exit 0");
         var preflight = new ProcessBuilder(
