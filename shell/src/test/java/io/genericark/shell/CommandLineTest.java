@@ -516,13 +516,13 @@ class CommandLineTest {
 
     @Test
     void whatIsGuessedAboutAKitIsShownWithItsLine() {
-        var guess = new AdminReply.Guess("dns.sh", 4, "ark assumes verbs = init", "add it to dns.conf");
+        var guess = new AdminReply.Guess("dns.sh", 4, "verbs = init is assumed", "add it to dns.conf");
         var kit = new AdminReply.Kit(
                 "dns", "1", "", "dns.sh", List.of(), List.of(), List.of(), 1, 1, 1, 1, 0, List.of(guess));
         cluster.kits = new AdminReply.KitList(List.of(kit), List.of(), List.of());
 
         assertThat(ark("kit", "show", "dns").out())
-                .contains("dns.sh:4: ark assumes verbs = init. Next: add it to dns.conf");
+                .contains("dns.sh:4: verbs = init is assumed. Next: add it to dns.conf");
     }
 
     @Test

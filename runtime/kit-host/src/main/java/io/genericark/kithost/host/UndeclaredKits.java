@@ -74,7 +74,7 @@ final class UndeclaredKits {
     }
 
     private static String assumption(String why) {
-        return "ark assumes checkAfterRemove = false, because " + why;
+        return "checkAfterRemove = false is assumed, because " + why;
     }
 
     private static String words(MatchResult sign) {

@@ -118,7 +118,7 @@ record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optio
         return Optional.of(new Guess(
                 file.toString(),
                 line.orElse(0),
-                "ark assumes " + declaration + ", because " + why,
+                declaration + " is assumed, because " + why,
                 "add " + declaration + " to " + ExecutableKit.description(file) + ", or verbs = "
                         + (INIT.containsAll(words)
                                 ? "ark if it takes restore and remove"

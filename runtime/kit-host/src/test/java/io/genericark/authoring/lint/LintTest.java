@@ -166,7 +166,7 @@ class LintTest {
         return Lint.of(ready, directory.resolve(name)).orElseThrow().stream()
                 .map(finding -> finding.line() + " " + finding.severity() + " "
                         + finding.diagnostic().sentence())
-                .filter(text -> text.contains("ark assumes"))
+                .filter(text -> text.contains("is assumed"))
                 .toList();
     }
 
