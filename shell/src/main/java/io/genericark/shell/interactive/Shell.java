@@ -8,6 +8,7 @@ import io.genericark.shell.line.Words;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
+import io.genericark.shell.session.AssumedSize;
 import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
@@ -90,7 +91,9 @@ public final class Shell {
     static int on(Terminal terminal, Map<String, String> environment, CommandHistory history) {
         var shell = new Shell(terminal, environment, history);
         if (!isDumb(terminal)) {
-            return shell.loop();
+            try (var _ = new AssumedSize(terminal)) {
+                return shell.loop();
+            }
         }
         // a dumb terminal leaves Ctrl-C to the JVM, which would exit
         var before = Signals.register(INTERRUPT, () -> terminal.raise(Terminal.Signal.INT));

@@ -4,6 +4,7 @@ import io.genericark.messages.Language;
 import io.genericark.shell.render.Branches;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
+import io.genericark.shell.session.AssumedSize;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import org.jline.reader.EndOfFileException;
@@ -16,12 +17,14 @@ import org.jline.terminal.TerminalBuilder;
 /** Asks on a terminal, where lines can be edited. */
 public final class TerminalQuestions implements Questions, AutoCloseable {
     private final Terminal terminal;
+    private final AssumedSize size;
     private final LineReader reader;
     private final Language language;
 
     TerminalQuestions(Terminal terminal, Language language) {
         this.language = language;
         this.terminal = terminal;
+        size = new AssumedSize(terminal);
         reader = LineReaderBuilder.builder()
                 .appName("ark")
                 .terminal(terminal)
@@ -65,6 +68,8 @@ public final class TerminalQuestions implements Questions, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        terminal.close();
+        try (terminal) {
+            size.close();
+        }
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
 import org.jline.terminal.impl.ExternalTerminal;
@@ -47,10 +48,16 @@ final class Keyboard implements AutoCloseable {
     private int seen;
 
     Keyboard(Kind kind, Path socket, CommandHistory history) throws IOException {
+        this(kind, socket, history, _ -> {});
+    }
+
+    /** @param setUp changes the terminal before the shell starts */
+    Keyboard(Kind kind, Path socket, CommandHistory history, Consumer<Terminal> setUp) throws IOException {
         this.kind = kind;
         var _ = new NodeAccess(socket, Time.SYSTEM)
                 .bareSnapshot(); // loads classes, which the prompt would not wait for
         var terminal = terminal(new PipedInputStream(keys, 1 << 16));
+        setUp.accept(terminal);
         end = CompletableFuture.supplyAsync(
                 () -> Shell.on(terminal, Map.of("ARK_SOCKET", socket.toString()), history),
                 Executors.newSingleThreadExecutor(

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jline.terminal.Size;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,15 @@ class ShellTest {
             shell.types("why n", TAB).sees("node-a").sees("node-b").sees("node-c");
             shell.types("c", TAB, ENTER).sees("node-c is online");
             shell.types("switchover w", TAB, "--to n", TAB, "--plan", ENTER).sees("node-b restores web");
+        }
+    }
+
+    @Test
+    void aTerminalWithoutASizeShowsWhatIsTypedAndTheListOfTab() throws IOException {
+        try (var shell = new Keyboard(
+                Kind.FULL, socket(), CommandHistory.inMemory(), terminal -> terminal.setSize(new Size(0, 0)))) {
+            shell.types("why n", TAB).sees("why n").sees("node-a").sees("node-c");
+            shell.types("c", TAB, ENTER).sees("node-c is online");
         }
     }
 

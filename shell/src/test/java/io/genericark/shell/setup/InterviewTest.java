@@ -10,6 +10,8 @@ import io.genericark.shell.setup.NodeEntry.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +20,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jline.terminal.Size;
 import org.jline.terminal.impl.DumbTerminal;
+import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +110,24 @@ class InterviewTest {
             assertThatThrownBy(() -> questions.ask("Name", "office"))
                     .isInstanceOf(CommandFailure.class)
                     .hasMessageContaining("nothing was written");
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aTerminalWithoutASizeShowsTheQuestionAndIsLeftAsItWas() throws IOException {
+        var screen = new ByteArrayOutputStream();
+        try (var keys = new PipedOutputStream()) {
+            var terminal =
+                    new ExternalTerminal("test", "xterm", new PipedInputStream(keys), screen, StandardCharsets.UTF_8);
+            terminal.setSize(new Size(0, 0));
+            try (var questions = new TerminalQuestions(terminal, Language.ENGLISH)) {
+                keys.write('\n');
+                keys.flush();
+                assertThat(questions.ask("Name", "office")).isEqualTo("office");
+            }
+            assertThat(screen.toString(StandardCharsets.UTF_8)).contains("Name [office]: ");
+            assertThat(terminal.getWidth()).isZero();
         }
     }
 
