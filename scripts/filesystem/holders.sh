@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Finds what holds the resource's file system: mounts in every namespace, loop devices, swap files and processes. Changes nothing.
+# Finds what holds the resource's file system: mounts in every namespace, loop devices, swap files and processes. Changes none of them.
 # Sourced after note.sh.
 #
 # The scope is either the disk, with every mount of it, or only the mount on the directory and its copies. The second is for what
@@ -12,7 +12,7 @@ disk_lock() { lock=$(realpath -m -- "$disk") && lock=$run_directory/.${lock##*/}
 # Setting the block size needs such an open, and the same size changes nothing.
 is_busy() {
   local lock name
-  disk_lock || exit 1
+  disk_lock || return "$TIMED_OUT"
   # shellcheck disable=SC2016
   within "$1" flock -F "$lock" bash -c 'size=$(blockdev --getbsz "$0") || exit 2; exec blockdev --setbsz "$size" "$0"' "$disk"
   case $? in
@@ -35,13 +35,28 @@ is_of_disk() {
   return 1
 }
 
+# After read_table. The name of a disk can vanish or pass to another, but its number cannot while it is mounted. If the mount on the
+# directory shows that this has happened, the note gets the kernel's own name.
+follow_mount() {
+  local id name
+  for id in "${!points[@]}"; do
+    [[ ${points[id]} = "$directory" && ${numbers[id]} = "$1" && -e /sys/dev/block/$1 ]] || continue
+    name=$(realpath "/sys/dev/block/$1") name=/dev/${name##*/} name=${name//!//}
+    [ "$name" -ef "$disk" ] || { disk=$name && write_note; }
+    return
+  done
+}
+
 # Sets scope, and for a disk its kernel_name, its device number in devices, and the members of its btrfs.
 find_scope() {
-  local number path
+  local number path mounted=${identity%% *}
   scope=directory devices=' ' members=() kernel_name=''
   read_table self
+  [[ $mounted != 0:* ]] || mounted='' # not the number of a disk
+  [[ -z $disk || -z $mounted ]] || follow_mount "$mounted"
   [ -b "$disk" ] && number=$(stat -L -c '0x%t 0x%T' -- "$disk") || return 0
   printf -v number %d:%d "${number% *}" "${number#* }"
+  [ "$number" = "${mounted:-$number}" ] || return 0
   kernel_name=$(realpath -m "/sys/dev/block/$number") kernel_name=${kernel_name##*/} devices=" $number "
   for path in /sys/fs/btrfs/*/devices; do
     [ -e "$path/$kernel_name" ] && members=("$path"/*)

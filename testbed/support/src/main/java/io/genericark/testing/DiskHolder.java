@@ -38,6 +38,12 @@ public enum DiskHolder {
     /** As after {@code umount -l}. */
     DETACHED_MOUNT(Fate.ENDS, "mount --bind \"$1\" \"$2\"; cd \"$2\"; umount -l \"$2\"; exec 2>/dev/null", "");
 
+    /** A script for the end of a test that may have failed: swap files and loop devices outlast their namespace. */
+    public static final String CLEAN_UP = """
+            if [ -e "$1/swap" ]; then swapoff "$1/swap"; fi
+            if [ -e "$1/image" ]; then losetup -n -O NAME -j "$1/image" | xargs -r losetup -d; fi
+            """;
+
     private enum Fate {
         SURVIVES,
         ENDS

@@ -3,6 +3,7 @@ package io.genericark.kithost.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.kithost.script.KitFiles.Ending;
+import io.genericark.testing.DiskHolder;
 import io.genericark.testing.LoopDevice;
 import io.genericark.testing.MountNamespace;
 import java.nio.file.Path;
@@ -19,12 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // set before each test
 abstract class FilesystemFixture {
     static final Ending FINE = new Ending(0, "");
-
-    /** Swap files and loop devices outlast the namespace of a test that has failed. */
-    private static final String CLEAN_UP = """
-            if [ -e "$1/swap" ]; then swapoff "$1/swap"; fi
-            if [ -e "$1/image" ]; then losetup -n -O NAME -j "$1/image" | xargs -r losetup -d; fi
-            """;
 
     private final List<LoopDevice> disks = new ArrayList<>();
 
@@ -46,7 +41,7 @@ abstract class FilesystemFixture {
 
     @AfterEach
     final void removeMachine() throws Exception {
-        machine.run(CLEAN_UP, directory);
+        machine.run(DiskHolder.CLEAN_UP, directory);
         machine.close();
         for (LoopDevice each : disks) {
             each.close();

@@ -116,6 +116,22 @@ class FilesystemReleaseTest extends FilesystemFixture {
         assertThat(disk.isMounted()).isFalse();
     }
 
+    /** As a link in {@code /dev/disk/by-label} does when a snapshot appears. */
+    @Test
+    void aNameThatLeadsToAnotherDiskByNowMisleadsNoRelease() throws Exception {
+        Path name = Files.createSymbolicLink(scratch.resolve("by-label"), Path.of(disk.path()));
+        KitFiles named = resource("data", name, directory);
+        succeeds(named, "restore");
+        DiskHolder.BIND_MOUNT.start(machine, directory, scratch);
+        LoopDevice snapshot = newDisk("ext4");
+        machine.run("ln -sf \"$1\" \"$2\"; mkdir \"$3\"; mount \"$1\" \"$3\"", snapshot, name, scratch.resolve("mnt"));
+
+        succeeds(named, "letgo");
+
+        assertThat(disk.isMounted()).isFalse();
+        assertThat(snapshot.isMounted()).isTrue();
+    }
+
     @Test
     void aBindResourceLeavesItsSourceAndWhatIsMountedThere() throws Exception {
         succeeds(data, "restore");
