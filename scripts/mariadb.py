@@ -1,11 +1,15 @@
-"""MariaDB 10.11: a primary with replicas, or one data directory that moves.
+"""MariaDB 10.11 to 12: a primary with replicas, or one data directory that moves.
 
 This file has the parameters and the actions. To adapt the kit, copy it together with ark_mariadb and ark_database.
 
   ark_mariadb/server.py        starts, stops and queries one server
+  ark_mariadb/settings.py      what awaits a restart
   ark_mariadb/shared_disk.py   one data directory that moves
   ark_mariadb/gtid.py          compares positions
-  ark_mariadb/peer.py          the settings and status of replication, and new copies
+  ark_mariadb/peer.py          the settings and status of replication
+  ark_mariadb/senders.py       replicas outside the cluster
+  ark_mariadb/rebuild.py       new copies
+  ark_mariadb/transfer.py        how mariadb-backup gets from the primary to a replica
   ark_mariadb/replicated.py    the policy replication: the position of a copy
   ark_mariadb/terms.py           the table of terms
   ark_mariadb/relay_log.py       what a replica has received and not applied

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ark_mariadb.gtid import gtids, includes
 from ark_mariadb.peer import Status
-from ark_mariadb.server import quoted
+from ark_mariadb.server import SESSION, quoted
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -73,9 +73,9 @@ class Divergence:
     def local_write(self, origin: str, examined: int) -> str:
         """Why the local domain may have changed data after that number; empty if it has only FLUSH, ANALYZE TABLE and OPTIMIZE TABLE."""
         server = self.server
-        for file in reversed(server.log_files('ark-bin.index')):
+        for file in reversed(server.log_files('ark-bin')):
             found = server.as_user('bash', '-o', 'pipefail', '-c', LAST_WRITE, 'bash', server.socket, str(server.local_domain()),
-                                   text=f'show binlog events in {quoted(file)}')
+                                   text=f'{SESSION}show binlog events in {quoted(file)}')
             began, written = map(int, server.must(f'read {file}', found).split())
             if written > examined:
                 return f'a client has written to it, in transaction {origin}-{written} of {file}'

@@ -20,6 +20,8 @@ import time
 from ark_database.common import health, healthy, removed_member
 from ark_mariadb.gtid import includes
 from ark_mariadb.peer import COMPLETE, STATUS, WAIT_FOR_EVER, Peer, Status
+from ark_mariadb.rebuild import Rebuild
+from ark_mariadb.senders import Senders
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -86,7 +88,7 @@ class Member(MemberBased):
             if not primary:
                 self.ctx.warn(f'{self.data} is empty, and {self.no_primary()}')
                 return
-            self.copy(*primary)
+            Rebuild(self, *primary).run()
         if primary and not self.alive() and self.read(self.was_primary) == 'ON':
             self.roll_back()
         else:
@@ -95,7 +97,7 @@ class Member(MemberBased):
         primary = self.acting() if obstacle and self.ctx.param('rebuild') else None
         if primary:
             self.ctx.log.warn(obstacle)
-            self.copy(*primary)
+            Rebuild(self, *primary).run()
             self.start_replica()
             obstacle = self.join()
         if obstacle:
@@ -128,7 +130,7 @@ class Member(MemberBased):
                 return f'the data in {self.data} is not a copy of {node}'
             if not now.has(mine.position):
                 return f'this server has commits that {node} lacks (here {mine.position}, there {now.position})'
-            self.replicate_from(node)
+            self.replicate_from(node, now)
             its = now  # includes whatever was in the relay log
         mine = self.fetch(its.position)
         if self.claimed():
@@ -284,7 +286,7 @@ class Primary(MemberBased):
             raise self.ctx.KitError('DENIED', f'the data in {self.data} is not a copy of {best}. Next: promote {best}')
         self.ctx.log.info(f'fetching the commits up to {seen[best].position} from {best}')
         self.change('stop replication', 'stop slave')
-        self.replicate_from(best)
+        self.replicate_from(best, seen[best])
         mine = self.fetch(seen[best].position)
         if not mine.has(seen[best].position):
             raise self.ctx.KitError('DENIED', f'{best} has commits that this node cannot fetch: {mine.error}. Next: promote {best}')
@@ -357,15 +359,19 @@ class Primary(MemberBased):
         if not mine or not mine.writable:
             return []  # quick_check reports this
         copies: list[Copy] = [{'node': self.ctx.node, 'state': 'current'}]
+        senders, replicas = Senders(self), self.replicas()
+        doubt = senders.doubt(replicas) if mine.waits else ''
         for node in self.others:
-            its = self.status_of(node)
-            if not its or not its.replicates(self.server_id()) or not its.acknowledges:
+            its = replicas.get(node)
+            if doubt:
+                copies.append({'node': node, 'state': 'outdated', 'why': doubt})
+            elif not its or not its.acknowledges:
                 copies.append({'node': node, 'state': 'outdated', 'why': 'it does not follow the primary',
                                'next': f'check the member resource of {node} and the network: ark status'})
             elif its.complete:
                 copies.append({'node': node, 'state': 'current'})
             else:
                 copies.append({'node': node, 'state': 'outdated', 'why': 'it has not caught up with the primary yet'})
-        if mine.waits and not mine.gives_up and all(copy['state'] == 'outdated' for copy in copies[1:]):
+        if mine.waits and not mine.gives_up and not doubt and all(copy['state'] == 'outdated' for copy in copies[1:]):
             return copies[:1]  # commits wait for a replica, so a failover may still be safe: doubt() decides
         return copies

@@ -28,6 +28,8 @@ class Move(Replicated):
         self.refuse_backup()
         if why := Divergence(self).find():
             raise self.rebuild_needed(why)
+        if (trial := self.try_promotion()) and not trial.ok and not trial.timed_out and trial.code != LOCK_WAIT_TIMEOUT:
+            raise self.ctx.KitError('DENIED', f'MariaDB refuses the statements of a promotion: {trial.error}. Next, {self.remedy()}')
         received = self.status().received
         self.await_replay(lambda: includes(self.status().applied, received), 'look there for a lock, a long statement or master_delay')
 

@@ -1,9 +1,8 @@
-"""What both forms of replication share: its settings and status, new copies, and the end of writes."""
+"""What both forms of replication share: its settings and status, new data directories, and the end of writes."""
 
 from __future__ import annotations
 
-from ark_database.common import LONG_SECONDS
-from ark_mariadb.gtid import gtids, includes, latest, replicated_part
+from ark_mariadb.gtid import includes, latest, replicated_part
 from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, Answer, Server, quoted
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -23,7 +22,7 @@ WAIT_FOR_EVER = (f'set global rpl_semi_sync_master_timeout = {NEVER_MILLIS}, glo
 
 STATUS = f'''show slave status;
 select @@read_only as read_only, @@gtid_binlog_pos as logged, @@gtid_slave_pos as applied, @@gtid_binlog_state as history,
-  @@server_id as server_id,
+  @@server_id as server_id, @@version as version, @@have_ssl = 'YES' as tls,
   @@{COMPLETE} as caught_up, @@rpl_semi_sync_master_enabled as waits,
   @@rpl_semi_sync_master_timeout < {LONG_MILLIS} or not @@rpl_semi_sync_master_wait_no_slave as gives_up,
   (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_SLAVE_STATUS') as acknowledges,
@@ -31,15 +30,7 @@ select @@read_only as read_only, @@gtid_binlog_pos as logged, @@gtid_slave_pos a
   (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_CLIENTS') as acknowledging'''
 
 CANNOT_SEND_BINLOG = '1236'
-
-# $1 is the socket of the new server; the other arguments name the primary.
-COPY = r'''
-socket=$1; shift
-mariadb-dump --no-defaults "$@" --all-databases --routines --events --hex-blob --single-transaction --master-data --gtid \
-    --flush-privileges --max-allowed-packet=1G --ignore-table=mysql.gtid_slave_pos |
-  env -u MYSQL_PWD mariadb --no-defaults --socket="$socket" --user="$(id -un)" --binary-mode --max-allowed-packet=1G \
-    --init-command='set sql_log_bin = 0'
-'''
+WRITABLE = ('0', 'OFF')  # read_only is a word since MariaDB 12
 
 REPLICATOR = 'ark_replicator'
 WAITING = "from information_schema.processlist where state = 'Waiting for semi-sync ACK from slave'"
@@ -52,13 +43,20 @@ CLIENTS = f"""from information_schema.processlist where id <> connection_id() an
 # Messages name a statement by its first word only, because the rest may be confidential.
 VERB = "upper(regexp_substr(info, '[[:alpha:]]+'))"
 
-END_SESSIONS = f"""delimiter //
+
+def kill_sessions(source: str) -> str:
+    """Statements that end the sessions which `select id SOURCE` finds."""
+    return f"""delimiter //
 begin not atomic
   declare continue handler for 1094 begin end; -- it has ended by itself
-  for client in (select id {CLIENTS} and coalesce(state, '') not in ({COMMITTING}) order by command = 'Sleep', time_ms) do
-    kill connection client.id;
-  end for;
-end//"""
+  for client in (select id {source}) do kill connection client.id; end for;
+end//
+"""
+
+
+def first_server_id(node: str) -> int:
+    """A node also has the next one."""
+    return int.from_bytes(node.encode(), 'big') % 2147483629 * 2 + 1
 
 
 class Status:
@@ -66,7 +64,7 @@ class Status:
 
     def __init__(self, fields: dict[str, str]) -> None:
         self.fields = fields
-        self.writable = fields['read_only'] in ('0', 'OFF')
+        self.writable = fields['read_only'] in WRITABLE
         self.position = latest(f"{fields['logged']},{fields['applied']}")
         self.history = f"{fields['history']},{self.position}"
         self.received = fields.get('Gtid_IO_Pos', '')
@@ -124,7 +122,7 @@ class Peer(Server):
         self.was_primary = f'{self.data}/ark-was-primary'  # then it is complete; contains ON if its commits waited for a replica
 
     def server_id(self) -> int:
-        return int.from_bytes(self.ctx.node.encode(), 'big') % 2147483629 * 2 + (2 if self.ctx.exists(self.second_id) else 1)
+        return first_server_id(self.ctx.node) + self.ctx.exists(self.second_id)
 
     def change_server_id(self) -> None:
         """Before commits are rolled back: the new primary may have some of them, and a replica skips commits with its own id."""
@@ -134,17 +132,33 @@ class Peer(Server):
             self.write(self.second_id)
 
     def options(self) -> list[str]:
-        return [f'--port={self.members[self.ctx.node][1]}', f'--server-id={self.server_id()}', '--read-only', '--skip-slave-start',
-                '--log-bin=ark-bin', '--relay-log=ark-relay', '--log-slave-updates', '--binlog-format=ROW',
+        return [f'--port={self.members[self.ctx.node][1]}', f'--server-id={self.server_id()}', '--read-only=ON', '--skip-slave-start',
+                '--log-bin=ark-bin', '--log-bin-index=ark-bin.index', '--relay-log=ark-relay', '--relay-log-index=ark-relay.index',
+                '--log-slave-updates', '--binlog-format=ROW',
                 '--gtid-strict-mode', '--sync-binlog=1', '--innodb-flush-log-at-trx-commit=1', '--event-scheduler=OFF',
                 '--slave-net-timeout=10', '--rpl-semi-sync-master-enabled=OFF', '--rpl-semi-sync-master-wait-no-slave=ON',
                 '--rpl-semi-sync-master-wait-point=AFTER_SYNC', f'--rpl-semi-sync-master-timeout={NEVER_MILLIS}',
                 '--rpl-semi-sync-slave-enabled=OFF', '--rpl-semi-sync-slave-kill-conn-timeout=1',
                 f'--{COMPLETE}=OFF', f'--init-slave=set global {COMPLETE} = OFF']
 
+    def start(self, options: list[str], *, shared: bool) -> None:
+        """Crash recovery needs an index, which 0.4.0 kept wherever the option file said."""
+        for log in ('ark-bin', 'ark-relay'):
+            if not self.ctx.exists(f'{self.data}/{log}.index') and not self.alive() and (files := self.logs(log)):
+                self.write(f'{self.data}/{log}.index', ''.join(f'./{file}\n' for file in files))
+        super().start(options, shared=shared)
+
+    def logs(self, log: str) -> list[str]:
+        """The files of ark-bin or ark-relay, oldest first."""
+        if self.ctx.exists(f'{self.data}/{log}.index'):
+            return [line.rpartition('/')[2] for line in self.read(f'{self.data}/{log}.index').split()]
+        files = [name for name in self.ctx.list_dir(self.data) or [] if name.removeprefix(f'{log}.').isdigit() and not name.isdigit()]
+        return sorted(files, key=lambda name: (len(name), name))
+
     def account(self, node: str) -> list[str]:
+        """The clients of MariaDB 11.4 would refuse an older server without TLS."""
         address, port = self.members[node]
-        return ['--protocol=tcp', f'--host={address}', f'--port={port}', f'--user={self.peer_user}']
+        return ['--protocol=tcp', f'--host={address}', f'--port={port}', f'--user={self.peer_user}', '--skip-ssl-verify-server-cert']
 
     def password(self) -> dict[str, str]:
         return {'MYSQL_PWD': self.peer_password}
@@ -158,8 +172,8 @@ class Peer(Server):
             raise self.ctx.KitError('BROKEN', f'cannot read the state of replication: {answer.error}. Next: read {self.log}')
         return Status(answer.fields)
 
-    def ask_node(self, node: str, sql: str) -> Answer:
-        return self.client([*self.account(node), '--connect-timeout=2'], sql, 4000, self.password())
+    def ask_node(self, node: str, sql: str, timeout: int = 4000) -> Answer:
+        return self.client([*self.account(node), '--connect-timeout=2'], sql, timeout, self.password())
 
     def status_of(self, node: str) -> Status | None:
         answer = self.ask_node(node, STATUS)
@@ -167,7 +181,12 @@ class Peer(Server):
             self.silent[node] = answer.error
         return Status(answer.fields) if answer.ok else None
 
-    def replicate_from(self, node: str, acknowledge: str = 'ON', skip: str = '') -> None:
+    def replicas(self) -> dict[str, Status]:
+        """By their own account: the primary keeps the connection of a dead replica for minutes."""
+        seen = {node: self.status_of(node) for node in self.others}
+        return {node: its for node, its in seen.items() if its and its.replicates(self.server_id())}
+
+    def replicate_from(self, node: str, its: Status, acknowledge: str = 'ON', skip: str = '') -> None:
         """Replication must be stopped. This discards the relay log. `skip` is the position of that node in the local domains."""
         address, port = self.members[node]
         start = ','.join(filter(None, [replicated_part(self.status().position), skip]))
@@ -176,62 +195,25 @@ class Peer(Server):
         self.change(f'replicate from {node}', f'''
             set global {COMPLETE} = OFF, global rpl_semi_sync_slave_enabled = {acknowledge}, global rpl_semi_sync_master_enabled = OFF;
             set global gtid_strict_mode = OFF; set global gtid_slave_pos = {quoted(start)}; set global gtid_strict_mode = ON;
-            change master to master_host = {quoted(address)}, master_port = {port}, master_use_gtid = slave_pos,
+            change master to master_host = {quoted(address)}, master_port = {port}, master_use_gtid = slave_pos, master_ssl = {int(its.fields['tls'])},
               master_user = {quoted(self.peer_user)}, master_password = {quoted(self.peer_password)}, master_connect_retry = 1;
             start slave''')
 
-    def install(self) -> Server:
-        """A new data directory next to the present one. It has its own tmpdir, because a server deletes temporary tables at its start."""
+    def empty_staging(self) -> Server:
         new = self.staging()
         new.let_go()
         self.make_own_directory()
         new.discard()
         self.delete(new.data)
-        self.must(f'create {new.data}', self.ctx.exec(
-            ['mariadb-install-db', self.defaults, f'--datadir={new.data}', f'--auth-root-socket-user={self.user}',
-             '--skip-test-db', '--skip-log-bin', f'--tmpdir={self.own}'], user=self.user, cwd='/'))
         return new
 
-    def copy(self, node: str, its: Status) -> None:
-        """Loads a dump of the primary into a new directory, which replaces the data only when it is complete."""
-        self.await_end_of_prepared(node)
-        self.ctx.log.warn(f'copying {node} into {self.data}')
-        self.ctx.gate()
-        if self.alive():
-            self.end_writes()
-        self.stop()
-        new = self.install()
-        try:
-            new.start([*self.options(), '--skip-networking', '--max-allowed-packet=1G', f'--tmpdir={self.own}'], shared=False)
-            self.must(f'copy {node}', self.ctx.exec(['bash', '-o', 'pipefail', '-c', COPY, 'ark-copy', new.socket,
-                                                     *self.account(node)], user=self.user, cwd='/', env=self.password()))
-            self.await_end_of_prepared(node)
-            position = new.ask('select @@gtid_slave_pos as position').fields.get('position')
-            if not position:
-                raise self.ctx.KitError('BROKEN', f'the copy of {node} has no GTID position. Next: read {new.log}')
-            earlier = [f'{origin}-{number}' for origin, number in gtids(its.history).items() if origin not in gtids(position)]
-            new.change('set the position of the copy', 'reset slave all; reset master; set global gtid_binlog_state = '
-                       + quoted(replicated_part(','.join([*earlier, position]))))
-        finally:
-            new.stop()
-        self.move_in(new)
-
-    def await_end_of_prepared(self, node: str) -> None:
-        """A dump lacks the XA transactions that are prepared, and begins behind them in the binary log."""
-        deadline = self.ctx.time_left() - LONG_SECONDS * 1000
-        remaining = self.prepared_on(node)
-        while remaining:
-            if self.ctx.time_left() < deadline:
-                raise self.ctx.KitError('TRANSIENT', f'{node} has prepared XA transactions, which a copy would lack. Next, in MariaDB there:'
-                                                     ' XA RECOVER; then commit them or roll them back')
-            self.ctx.sleep(500)
-            remaining &= self.prepared_on(node)
-
-    def prepared_on(self, node: str) -> set[str]:
-        answer = self.ask_node(node, "xa recover format = 'SQL'")
-        if not answer.ok:
-            raise self.ctx.KitError('TRANSIENT', f'cannot list the XA transactions of {node}: {answer.error}')
-        return {row[-1] for row in answer.rows}
+    def install(self) -> Server:
+        """A new data directory next to the present one. It has its own tmpdir, because a server deletes temporary tables at its start."""
+        new = self.empty_staging()
+        self.must(f'create {new.data}', self.ctx.exec(
+            ['mariadb-install-db', self.defaults, f'--datadir={new.data}', f'--auth-root-socket-user={self.user}',
+             '--skip-test-db', '--skip-log-bin', '--autocommit=1', f'--tmpdir={self.own}'], user=self.user, cwd='/'))
+        return new
 
     def move_in(self, new: Server) -> None:
         self.must(f'flush {new.data}', self.as_user('sync', '-f', new.data))
@@ -272,7 +254,7 @@ class Peer(Server):
 
     def end_sessions(self, purpose: str) -> None:
         oldest = self.ask(f'select id, user, time, {VERB} as verb {CLIENTS} and info is not null and time >= 1 order by time_ms desc limit 1').fields
-        ended = self.ask(END_SESSIONS, HUNG_MILLIS)
+        ended = self.ask(kill_sessions(f"{CLIENTS} and coalesce(state, '') not in ({COMMITTING}) order by command = 'Sleep', time_ms"), HUNG_MILLIS)
         if not ended.ok:
             self.ctx.log.warn(f'cannot end the sessions of clients {purpose}: {ended.error}')
         elif oldest:
@@ -285,7 +267,7 @@ class Peer(Server):
         """Asks the server, because the files that mark a primary may have been deleted."""
         if not self.alive():
             return False
-        return not self.initialised() or self.ask('select @@read_only + 0 as read_only').fields.get('read_only') == '0'
+        return not self.initialised() or self.ask('select @@read_only as read_only').fields.get('read_only') in WRITABLE
 
     def standby_check(self) -> list[Finding]:
         """A replica belongs on a standby, and a second primary does not."""

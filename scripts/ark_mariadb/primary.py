@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from ark_database.common import health, healthy
+from ark_mariadb import transfer
 from ark_mariadb.divergence import Divergence
 from ark_mariadb.gtid import transactions
 from ark_mariadb.peer import REPLICATOR, WAITING, WAIT_FOR_EVER, Status
 from ark_mariadb.replicated import Replicated
+from ark_mariadb.senders import Senders
 from ark_mariadb.server import NO_SUCH_QUERY, NO_SUCH_TABLE, quoted
+from ark_mariadb.settings import pending_restart
 from ark_mariadb.terms import CREATE_TERMS, TERMS, Term
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -15,6 +18,9 @@ if TYPE_CHECKING:
     from ark import HealthWords, PrimaryStatus
 
 CAUGHT_UP_TRANSACTIONS = 1000
+
+IDLE_EVENT = """select concat(event_schema, '.', event_name) as event from information_schema.events
+  where status = 'SLAVESIDE_DISABLED' or status = 'ENABLED' and @@event_scheduler <> 'ON' limit 1"""
 
 
 class Primary(Replicated):
@@ -102,13 +108,22 @@ class Primary(Replicated):
             return health('failed', f'the disk of {self.data} is full')
         if not Status(fields).writable:
             return health('failed', 'the primary is read-only')
-        log = self.ask('show master status', 2000).fields if fields['stalled'] == '0' else {}  # it queues behind a commit that waits
-        if filters := [name.lower() for name in ('Binlog_Do_DB', 'Binlog_Ignore_DB') if log.get(name)]:
-            return healthy(f'{", ".join(filters)} keeps writes from the replicas. Next: remove it from {self.config} on all nodes;'
-                           f' ark resource restart {self.ctx.tag}; then rebuild the other copies')
-        return healthy()
+        found = self.ask(f'show master status; {IDLE_EVENT}', 2000).fields if fields['stalled'] == '0' else {}  # it queues behind a commit that waits
+        warnings = []
+        if filters := [name.lower() for name in ('Binlog_Do_DB', 'Binlog_Ignore_DB') if found.get(name)]:
+            warnings.append(f'{", ".join(filters)} keeps writes from the replicas. Next: remove it from {self.config} on all nodes;'
+                            f' ark resource restart {self.ctx.tag}; then rebuild the other copies')
+        warnings.append(pending_restart(self))
+        if event := found.get('event'):
+            warnings.append(f'the scheduled event {event} does not run. Next, in MariaDB on {self.ctx.node}: SET GLOBAL event_scheduler = ON;'
+                            f' ALTER EVENT {event} ENABLE (or DISABLE)')
+        return healthy('. '.join(filter(None, warnings)))
+
+    def status_query(self) -> str:
+        return f'{super().status_query()}, (select count(*) {transfer.REQUESTS}) as requests'
 
     def lead(self) -> PrimaryStatus:
+        senders = Senders(self)  # before the position, which must include what an outsider has acknowledged before it left
         mine, told = self.status(), self.cluster.acknowledgers
         if not mine.writable or mine.fields['managed'] != '1':
             raise self.ctx.KitError('TRANSIENT', 'the server here is not running as a primary')
@@ -120,7 +135,7 @@ class Primary(Replicated):
             self.change('let commits go on alone', 'set global rpl_semi_sync_master_enabled = OFF')
         if self.refusal():
             raise self.ctx.KitError('DENIED', self.refusal())
-        if mine.fields['admits'] != '1':
+        if mine.fields['admits'] != '1' or (len(set(senders.nodes)) < len(self.others) and self.is_blocked()):
             self.admit_peers()
         own = self.own_term()
         if not own or own.term != self.cluster.term:  # the policy was set while it ran
@@ -128,27 +143,25 @@ class Primary(Replicated):
                 raise self.ctx.KitError('TRANSIENT', 'commits wait for a replica, so the term cannot be recorded yet')
             self.begin()
             own = self.record_term()
+        if mine.fields['requests'] != '0':
+            transfer.serve(self)
         replicas = self.replicas()
+        if told.count and (doubt := senders.doubt(replicas)):
+            self.ctx.warn(doubt)
+            waits = False
         if told.count and mine.fields['stalled'] != '0':
             self.release(mine, replicas)
+            transfer.end_if_blocked(self)
         position = own.at(mine.position)
         offsets = {node: own.at(its.received)['offset'] for node, its in replicas.items()}
         return {
             'position': position,
             'unit': 'transactions',
-            'acknowledgers': {'nodes': sorted({*self.others, *(self.registered() if mine.replicas > len(replicas) else [])}),
-                              'count': int(waits)},
+            'acknowledgers': {'nodes': sorted({*self.others, *senders.nodes} - {self.ctx.node}), 'count': int(waits)},
             'standbys': [{'node': node, 'offset': offset, 'caught_up': position['offset'] - offset <= CAUGHT_UP_TRANSACTIONS,
                           'applied': min(offset, own.at(replicas[node].applied)['offset'])}
                          for node, offset in offsets.items()],
         }
-
-    def registered(self) -> list[str]:
-        """The nodes that are connected, also those that the resource is no longer extended to."""
-        answer = self.ask('show slave hosts')
-        if not answer.ok:
-            raise self.ctx.KitError('TRANSIENT', f'cannot list the replicas: {answer.error}')
-        return [row[1][4:] for row in answer.rows if row[1].startswith('ark:')]
 
     def release(self, mine: Status, replicas: dict[str, Status]) -> None:
         """Ends the wait of a commit that an acknowledging replica has on its disk. The commit succeeds."""

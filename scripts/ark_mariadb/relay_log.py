@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ark_mariadb.gtid import includes
 from ark_mariadb.peer import Status
-from ark_mariadb.server import quoted
+from ark_mariadb.server import SESSION, quoted
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
 if TYPE_CHECKING:
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 UNAPPLIED = r'''
 errors=$(mktemp -p /tmp) || exit 1
 trap 'rm -f "$errors"' EXIT
-mariadb --no-defaults --socket="$1" --user="$(id -un)" --batch --skip-column-names --quick --force \
+mariadb --no-defaults --protocol=socket --socket="$1" --user="$(id -un)" --batch --skip-column-names --quick --force \
     --skip-print-query-on-error 2> "$errors" | awk -F '\t' -v applied="$2" '
   BEGIN { for (i = split(applied, list, ","); i > 0; i--) { split(list[i], id, "-"); have[id[1]] = id[3] + 0 } }
   $3 == "Gtid" && match($6, /GTID [0-9]+-[0-9]+-[0-9]+/) {
@@ -65,9 +65,9 @@ class RelayLog:
     def unapplied(self) -> list[str]:
         """Stops replication. The file and offset at which the relay log goes on, and the position at its end; empty if all is applied."""
         self.server.change('stop replication', 'stop slave')
-        files = self.server.log_files('ark-relay.index')
+        files = self.server.log_files('ark-relay')
         found = self.server.as_user('bash', '-c', UNAPPLIED, 'bash', self.server.socket, self.server.status().applied,
-                                    text=''.join(f'show relaylog events in {quoted(file)};\n' for file in files))
+                                    text=SESSION + ''.join(f'show relaylog events in {quoted(file)};\n' for file in files))
         return self.server.must('read the relay log', found).split() or ['', '', '']
 
     def replay(self, urgent: bool) -> None:

@@ -7,13 +7,14 @@ from ark_mariadb.gtid import local_part, replicated_part, transactions
 from ark_mariadb.peer import Status
 from ark_mariadb.relay_log import RelayLog
 from ark_mariadb.replicated import Replicated
+from ark_mariadb.settings import pending_restart
 from ark_mariadb.terms import LAST_TERM, TERMS, Term
 
-# Saves the transactions after the position $2 from the binary log in $1 to the directory $3, and prints their number.
+# Saves the transactions after the position $2 from the binary logs $4 in $1 to the directory $3, and prints their number.
 # Crash recovery undoes only the last few, so two files are enough. A log that cannot be read is copied.
 KEEP = r'''
 if [ ! -d "$3" ]; then
-  cd "$1"; files=$(tail -n 2 ark-bin.index)
+  cd "$1"; files=$4
   rm -rf "$3.new"; mkdir -m 700 "$3.new"
   mariadb-binlog --no-defaults --verbose --skip-gtid-strict-mode --start-position="$2" $files > "$3.new/transactions.sql" ||
     cp $files "$3.new"
@@ -35,8 +36,11 @@ class Replica(Replicated):
         self.begin()
         if not self.cluster.rebuild and self.initialised():
             self.join(primary, acknowledges)
+            if warning := pending_restart(self):
+                self.ctx.warn(warning)
             return
-        self.copy(primary, self.primary_status(primary))
+        from ark_mariadb.rebuild import Rebuild
+        Rebuild(self, primary, self.primary_status(primary)).run()
         try:
             self.join(primary, acknowledges)
         except self.ctx.KitError as error:  # a failure would repeat the rebuild, and that would delete the replaced data
@@ -47,6 +51,8 @@ class Replica(Replicated):
         if answer and answer.ok and self.is_set_up(mine := Status(answer.fields), primary, acknowledges):
             self.note_received(mine)
             Divergence(self).refuse()
+            if self.is_blocked():
+                self.admit_peers()
         else:
             its = self.prepare(primary)
             self.admit_peers()
@@ -54,7 +60,7 @@ class Replica(Replicated):
             if self.noted_position()[0] != self.cluster.term:  # this primary has all that counts
                 self.delete(self.received_file)
             self.change('sync the relay log', 'set global sync_relay_log = 1, global sync_relay_log_info = 1')
-            self.replicate_from(primary, 'ON' if acknowledges else 'OFF', skip=local_part(its.position))
+            self.replicate_from(primary, its, 'ON' if acknowledges else 'OFF', skip=local_part(its.position))
         self.await_connection(primary)
         if not self.ctx.exists(self.source_file):
             self.note_source(primary)
@@ -151,7 +157,7 @@ class Replica(Replicated):
         if not fork:
             return
         self.ctx.gate()
-        saved = self.as_user('sh', '-ec', KEEP, 'sh', self.data, fork, kept)
+        saved = self.as_user('sh', '-ec', KEEP, 'sh', self.data, fork, kept, ' '.join(self.log_files('ark-bin')[-2:]))
         self.must(f'save the last transactions in {kept}', saved)
         self.delete(self.term_file)  # the binary log no longer tells its position
         self.change_server_id()

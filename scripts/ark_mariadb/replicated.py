@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from ark_mariadb.gtid import LARGEST_ID, latest, transactions
-from ark_mariadb.peer import REPLICATOR, STATUS, WAITING, Peer, Status
+from ark_mariadb.peer import REPLICATOR, STATUS, WAITING, WAIT_FOR_EVER, Peer, Status, kill_sessions
 from ark_mariadb.relay_log import RelayLog
-from ark_mariadb.server import HUNG_MILLIS, NO_SUCH_TABLE, quoted
+from ark_mariadb.server import HUNG_MILLIS, LOCK_WAIT_TIMEOUT, NO_SUCH_TABLE, USER_IS_BLOCKED, Answer, quoted
 from ark_mariadb.terms import LAST_TERM, TERMS, Term
 
 TYPE_CHECKING = False  # GraalPy takes long to import typing
@@ -13,13 +13,15 @@ if TYPE_CHECKING:
     from typing import Literal
     from ark import Context, CopyPosition, ExecResult, Finding, Replication
 
-REPLICATOR_RIGHTS = 'select, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor'
+REPLICATOR_RIGHTS = 'select, show databases, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor'
+GRANT = f'grant {REPLICATOR_RIGHTS} on *.* to {REPLICATOR}'
+SENDING = "from information_schema.processlist where command = 'Binlog Dump'"
 
-# Prints the highest GTIDs in the last binary log in $1 and in the logs that follow as arguments. A second line says "whole" if the last
+# Prints the highest GTIDs in the logs in the directory $1 that follow as arguments. A second line says "whole" if the last
 # of them ends with an InnoDB commit. A crash or a full disk may have cut off a file's last event.
 END_OF_LOGS = r'''
 cd "$1"; shift
-for file in "$(tail -n 1 ark-bin.index)" "$@"; do
+for file; do
   sync "$file"
   errors=$(mariadb-binlog --no-defaults --skip-gtid-strict-mode --base64-output=decode-rows --skip-annotate-row-events "$file" 2>&1 >&3) ||
     case $errors in *'Could not read entry at offset'*) echo cut;; *) echo "$errors" >&2; exit 1;; esac
@@ -51,7 +53,7 @@ class Replicated(Peer):
     - A statement on a replica, such as FLUSH PRIVILEGES, would take the number of the primary's next transaction. So each replica
       logs its own statements in a local domain, which is not replicated. If one of them has changed data, the copy has diverged.
     - The primary accepts the acknowledgement of any replica. So the password changes with the term, and a replica connects only
-      after `follow` has told it whether to acknowledge.
+      after `follow` has told it whether to acknowledge. While an outsider may acknowledge, `lead` reports that no member is waited for.
     - An acknowledgement that is lost is not repeated, and blocks all commits. `lead` releases them.
     - Crash recovery either completes the commits that were waiting, or rolls them back together with some acknowledged ones. So a
       former primary stays stopped until it is known to be the next primary or a replica.
@@ -80,7 +82,8 @@ class Replicated(Peer):
           @@sync_binlog = 1 and @@innodb_flush_log_at_trx_commit in (1, 3) and @@rpl_semi_sync_master_wait_point = 'AFTER_SYNC' and
             (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_STATUS') = 'ON'
             as protects,
-          (select count(*) from mysql.global_priv where user = '{REPLICATOR}' and json_value(priv, '$.access') > 0
+          (select count(*) from mysql.global_priv where user = '{REPLICATOR}' and not json_contains(priv, '{{"account_locked": true}}')
+            and (select count(*) from information_schema.user_privileges where grantee = "'{REPLICATOR}'@'%'") > {REPLICATOR_RIGHTS.count(',')}
             and json_value(priv, '$.authentication_string') = password({quoted(self.peer_password)})) as admits,
           (select count(*) {WAITING}) as waiting, (select coalesce(max(query_id), 0) {WAITING} and time >= 2) as stalled'''
 
@@ -99,10 +102,29 @@ class Replicated(Peer):
         self.start([*self.options(), *options], shared=True)
 
     def admit_peers(self) -> None:
-        """Each server sets the password by itself, so that a replica that lags can be asked, too."""
+        """Each server sets the password by itself, so that a replica that lags can be asked, too.
+
+        All versions of the kit must derive the same password, which a policy may refuse as one without capitals or as a reused one.
+        So the account is written as a row. That also unlocks it.
+        """
         self.change(f'set up the account {REPLICATOR}', f'''set sql_log_bin = 0;
-            create or replace user {REPLICATOR} identified by {quoted(self.peer_password)};
-            grant {REPLICATOR_RIGHTS} on *.* to {REPLICATOR}''')
+            replace into mysql.global_priv values ('%', '{REPLICATOR}', json_object('plugin', 'mysql_native_password',
+              'authentication_string', password({quoted(self.peer_password)}), 'access', 0, 'password_lifetime', 0));
+            flush privileges; {GRANT}''')
+
+    def is_blocked(self) -> bool:
+        """By max_password_errors: a peer in another term has tried its password."""
+        login = ['--protocol=socket', f'--socket={self.socket}', f'--user={REPLICATOR}']
+        return self.client(login, 'do 0', 2000, self.password()).code == USER_IS_BLOCKED
+
+    def try_promotion(self) -> Answer | None:
+        """Runs a promotion's kinds of statements so that they change nothing. None unless this is a replica with a term that follows."""
+        answer = self.ask(self.status_query()) if self.alive() else None
+        if not answer or answer.fields.get('admits') != '1' or not Status(answer.fields).source or not self.last_term().number:
+            return None
+        return self.ask(f'''set sql_log_bin = 0, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1; {WAIT_FOR_EVER};
+            delete from mysql.global_priv where false; {GRANT};
+            start transaction; insert into {TERMS} values (-1, 0, '', ''); rollback''')
 
     def last_term(self) -> Term:
         answer = self.ask(LAST_TERM)
@@ -132,7 +154,17 @@ class Replicated(Peer):
         return f'MariaDB cannot wait for more than one replica. Next: ark resource set {self.ctx.tag} --policy synchronous-copies=1'
 
     def preflight(self) -> list[Finding]:
-        return [{'severity': 'error', 'what': self.refusal()}] if self.refusal() else super().preflight()
+        if self.refusal():
+            return [{'severity': 'error', 'what': self.refusal()}]
+        findings, trial = super().preflight(), self.try_promotion()
+        if trial and not trial.ok:
+            is_busy = trial.timed_out or trial.code == LOCK_WAIT_TIMEOUT
+            findings.append({'severity': 'unknown' if is_busy else 'error', 'what': 'MariaDB refuses the statements of a promotion',
+                             'why': trial.error, 'next': 'try again when no backup or lock holds it up' if is_busy else self.remedy()})
+        return findings
+
+    def remedy(self) -> str:
+        return f'in MariaDB: GRANT ALL ON *.* TO {self.user}@localhost WITH GRANT OPTION'
 
     def position(self) -> CopyPosition | Literal['empty']:
         self.begin()
@@ -162,7 +194,7 @@ class Replicated(Peer):
         return self.received_position() or self.applied_position()
 
     def end_of_logs(self, *more: str) -> ExecResult:
-        return self.as_user('bash', '-eo', 'pipefail', '-c', END_OF_LOGS, 'bash', self.data, *more)
+        return self.as_user('bash', '-eo', 'pipefail', '-c', END_OF_LOGS, 'bash', self.data, *self.logs('ark-bin')[-1:], *more)
 
     def position_on_full_disk(self) -> CopyPosition:
         """MariaDB can then neither stop receiving nor start. A transaction that it has only partly received counts, too."""
@@ -170,7 +202,7 @@ class Replicated(Peer):
         self.kill(f'the disk of {self.data} is full')
         source = self.read_term(self.source_file)
         if source:
-            received = self.must('read the relay log', self.end_of_logs(*self.log_files('ark-relay.index'))).partition('\n')[0]
+            received = self.must('read the relay log', self.end_of_logs(*self.log_files('ark-relay'))).partition('\n')[0]
             if transactions(received) > transactions(source.start):
                 return source.at(received)
         raise self.ctx.KitError('TRANSIENT', f'the disk of {self.data} is full. Next: make room there')
@@ -190,16 +222,16 @@ class Replicated(Peer):
         applied = RelayLog(self).apply(urgent=True).applied
         return self.last_term().at(applied)
 
-    def log_files(self, index: str) -> list[str]:
-        files = [line.rpartition('/')[2] for line in self.read(f'{self.data}/{index}').split()]
+    def log_files(self, log: str) -> list[str]:
+        files = self.logs(log)
         if not files:
-            raise self.rebuild_needed(f'{self.data}/{index} is missing or empty')
+            raise self.rebuild_needed(f'{self.data}/{log}.index is missing or empty')
         return files
 
     def stop_primary(self) -> None:
         if not self.end_writes():
             return
-        answer = self.ask(STATUS)
+        answer = self.ask(f"{STATUS}, (select count(*) {SENDING} and user = '{REPLICATOR}') as members")
         end = transactions(Status(answer.fields).position) if answer.ok else 0
         before: list[int] = []
         deadline = 0
@@ -211,12 +243,8 @@ class Replicated(Peer):
             if not behind or self.ctx.time_left() < deadline:
                 break
             self.ctx.sleep(50)
-        # Administrators may write despite read_only, and a plain shutdown does not send their last commits. This one would wait for a dead replica.
-        if answer.ok and not behind and 0 < Status(answer.fields).replicas <= len(replicas):
-            self.ask('shutdown wait for all slaves')
+        # Administrators may write despite read_only, and a plain shutdown does not send their last commits. This one would wait for a dead replica,
+        # and for an outsider that has stopped reading. Outsiders get the rest from the next primary.
+        if answer.ok and not behind and 0 < int(answer.fields['members']) <= len(replicas):
+            self.ask(kill_sessions(f"{SENDING} and user <> '{REPLICATOR}'") + 'shutdown wait for all slaves')
         self.stop()
-
-    def replicas(self) -> dict[str, Status]:
-        """By their own account: the primary keeps the connection of a dead replica for minutes."""
-        seen = {node: self.status_of(node) for node in self.others}
-        return {node: its for node, its in seen.items() if its and its.replicates(self.server_id())}

@@ -30,18 +30,25 @@ exec $as rm -f -- "$1.ark/primary"
 # As Debian and Ubuntu, Red Hat and Amazon Linux, and MariaDB's own archives install it.
 PROGRAMS = ('/usr/sbin/mariadbd', '/usr/libexec/mariadbd', '/usr/bin/mariadbd', '/usr/local/mysql/bin/mariadbd')
 
-# Prints the version of the server $1, and checks the option file $2 without touching any data.
+# Prints the version of the server $1 and any engine for its binary log, and checks the option file $2 without touching any data.
 TRY_OPTIONS = r'''
 "$1" --no-defaults --version || exit 3
 empty=$(mktemp -d -p /tmp) || exit 1 # the TMPDIR of the node may be closed to this user
 trap 'rm -rf "$empty"' EXIT
-"$1" "$2" --datadir="$empty" --log-error= --skip-log-bin --help --verbose > /dev/null
+"$1" "$2" --datadir="$empty" --log-error= --skip-log-bin --help --verbose > "$empty/help" || exit
+grep -i '^binlog-storage-engine  *innodb' "$empty/help" || true
 '''
+
+# What the kit's statements rely on, whatever the server's defaults are.
+SESSION = """set max_statement_time = 0, autocommit = 1, completion_type = NO_CHAIN, sql_safe_updates = 0, sql_big_selects = 1, old_passwords = 0,
+  sql_select_limit = 18446744073709551615, sql_mode = 'NO_BACKSLASH_ESCAPES,NO_AUTO_CREATE_USER'; set session transaction read write;
+"""
 
 HUNG_MILLIS = 15000
 NO_SUCH_TABLE = 1146
 LOCK_WAIT_TIMEOUT = 1205
 NO_SUCH_QUERY = 1957
+USER_IS_BLOCKED = 4150
 BUSY = (1040, 1053, 1203, 1226)  # too many connections, or it is shutting down
 ACCESS_DENIED = (1044, 1045, 1227, 1698)
 
@@ -74,6 +81,7 @@ class Server(DataDirectory):
         self.program: str = ctx.param('program') or next((path for path in PROGRAMS if ctx.exists(path)), PROGRAMS[0])
         self.config: str = ctx.param('config-file') or ('/etc/mysql/my.cnf' if is_debian else '/etc/my.cnf')
         self.defaults = f'--defaults-file={self.config}'
+        self.options_file = f'{self.own}/options'  # what the option file said at the last start
         self.identity_file = f'{self.data}/ark-identity'  # names the data until a primary has written its term
         self.term_file = f'{self.data}/ark-term'  # the last row of TERMS, from a promotion until the server is a replica again
 
@@ -81,15 +89,15 @@ class Server(DataDirectory):
         return first_error(result.stderr or result.stdout)
 
     def ask(self, sql: str, timeout: int = 5000) -> Answer:
-        return self.client([f'--socket={self.socket}', f'--user={self.user}'], sql, timeout, {})
+        return self.client(['--protocol=socket', f'--socket={self.socket}', f'--user={self.user}'], sql, timeout, {})
 
     def client(self, options: list[str], sql: str, timeout: int, env: dict[str, str]) -> Answer:
         return Answer(self.ctx.exec(['mariadb', '--no-defaults', '--batch', '--skip-print-query-on-error', *options],
-                                    input=sql, timeout=timeout, user=self.user, cwd='/', env=env))
+                                    input=SESSION + sql, timeout=timeout, user=self.user, cwd='/', env=env))
 
     def change(self, what: str, sql: str) -> None:
         self.ctx.gate()
-        answer = self.ask(f"set sql_mode = 'NO_BACKSLASH_ESCAPES'; {sql}", self.ctx.time_left())
+        answer = self.ask(sql, self.ctx.time_left())
         if not answer.ok:
             raise self.ctx.KitError('BROKEN', f'cannot {what}: {answer.error}. Next: read {self.log}')
 
@@ -102,8 +110,14 @@ class Server(DataDirectory):
 
     def alive(self) -> bool:
         """Whether the server that this kit started runs. MariaDB writes its pid file only after crash recovery."""
-        return any(f' --datadir={self.data} --log-error={self.log} ' in process.command
-                   for process in self.ctx.processes(name=self.program.rpartition('/')[2]))
+        return bool(self.commands())
+
+    def commands(self) -> list[str]:
+        return [process.command for process in self.ctx.processes(name=self.program.rpartition('/')[2])
+                if f' --datadir={self.data} --log-error={self.log} ' in process.command]
+
+    def missing(self, *programs: str) -> list[str]:
+        return self.as_user('sh', '-c', 'for name; do command -v "$name" > /dev/null || echo "$name"; done', 'sh', *programs).stdout.split()
 
     def signal(self, name: str) -> list[str]:
         result = self.ctx.exec(['/bin/sh', '-c', SIGNAL + 'exit 0', 'ark-signal', self.data, name])
@@ -136,11 +150,11 @@ class Server(DataDirectory):
             argv = [self.program, self.defaults, f'--datadir={self.data}', f'--log-error={self.log}',
                     f'--socket={self.socket}', f'--pid-file={self.own}/server.pid', *options]
             # Waits for the exec, so that alive() sees the server.
-            launch = ('log=$1; shift; "$@" >>"$log" 2>&1 &'
+            launch = ('log=$1; options=$2; shift 2; "$1" "$2" --print-defaults > "$options"; "$@" >>"$log" 2>&1 &'
                       ' while read -r _ name state _ < /proc/$!/stat && [ "$name" = "(sh)" ] && [ "$state" != Z ]; do :; done')
             self.ctx.gate()
             self.must('start MariaDB', self.ctx.exec(
-                [*(['env', '-i', 'PATH=/usr/bin:/bin'] if shared else []), 'sh', '-c', launch, 'sh', self.log, *argv],
+                [*(['env', '-i', 'PATH=/usr/bin:/bin'] if shared else []), 'sh', '-c', launch, 'sh', self.log, self.options_file, *argv],
                 user=self.user, cwd='/', shared=shared))
         self.await_answer()
 
@@ -154,7 +168,7 @@ class Server(DataDirectory):
         answer = self.ask('select 1')
         if answer.code in ACCESS_DENIED:
             raise self.ctx.KitError('DENIED', f'{answer.error}. Next, in MariaDB: GRANT ALL ON *.* TO {self.user}@localhost'
-                                              ' IDENTIFIED VIA unix_socket')
+                                              ' IDENTIFIED VIA unix_socket WITH GRANT OPTION')
         return answer.ok or answer.code in BUSY
 
     def stop(self) -> None:
@@ -216,13 +230,15 @@ class Server(DataDirectory):
             return [{'severity': 'error', 'what': f'{self.program} does not run', 'why': last_line(tried.stderr),
                      'next': f'{install}, or: ark resource set {self.ctx.tag} program=PATH'}]
         replicates = bool(self.ctx.replication) or self.ctx.param('mode') == 'replication'
-        if replicates and (int(version[0]), int(version[1])) < (10, 11):
-            return [{'severity': 'error', 'what': 'replication needs MariaDB 10.11 or later',
-                     'why': f"{self.program} is version {'.'.join(version)}", 'next': 'install a newer server package'}]
+        if replicates and not (10, 11) <= (int(version[0]), int(version[1])) < (13, 0):
+            return [{'severity': 'error', 'what': 'replication needs MariaDB 10.11, 11 or 12',
+                     'why': f"{self.program} is version {'.'.join(version)}", 'next': 'install the server package of such a release'}]
+        if replicates and 'binlog-storage-engine' in tried.stdout:
+            return [{'severity': 'error', 'what': 'replication needs the binary log in files of its own',
+                     'next': f'remove binlog_storage_engine from {self.config}'}]
         clients = ['mariadb', *(['mariadb-dump', 'mariadb-binlog', 'mariadb-install-db', 'awk'] if replicates else [])]
-        missing = self.as_user('sh', '-c', 'for name; do command -v "$name" > /dev/null || echo "$name"; done', 'sh', *clients)
-        if missing.stdout:
-            return [{'severity': 'error', 'what': f"not in PATH: {', '.join(missing.stdout.split())}",
+        if missing := self.missing(*clients):
+            return [{'severity': 'error', 'what': f"not in PATH: {', '.join(missing)}",
                      'next': 'install the client and server packages of MariaDB'}]
         if not replicates and not self.ctx.exists(self.config) and not self.initialised() and self.ctx.param('config-file'):
             return [{'severity': 'dependent', 'what': f'{self.config} is missing', 'why': 'it may be on the disk of the data'}]

@@ -28,18 +28,8 @@ class MariadbGuideTest extends MariadbReplicas {
         for (String node : List.of(A, B, C)) {
             server(node).install("");
         }
-        Process unit = new ProcessBuilder(
-                        Services.MARIADB.toString(),
-                        "--defaults-file=" + server(A).config(),
-                        "--user=mysql",
-                        "--datadir=" + server(A).data(),
-                        "--socket=" + server(A).socket(),
-                        "--skip-networking")
-                .redirectErrorStream(true)
-                .redirectOutput(root.resolve("unit.log").toFile())
-                .start();
+        Process unit = server(A).startAlone();
         try {
-            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(server(A)::numbers, List::isEmpty);
             load.during(server(A)::inserts, () -> {});
             assertThatThrownBy(() -> set.position(A)).hasMessageContaining("systemctl disable --now mariadb");
         } finally {

@@ -35,10 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class MariadbReplicationTest {
 
-    private static final String PASSWORD = "it's a \\ $ecret";
+    private static final String PASSWORD = "It's 1 \\ $ecret";
     private static final String ACCOUNT = """
-            create user ark@'127.0.0.1' identified by 'it''s a \\\\ $ecret';
-            grant select, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor on *.* to ark@'127.0.0.1';
+            create user ark@'127.0.0.1' identified by 'It''s 1 \\\\ $ecret';
+            grant select, show databases, show view, trigger, event, reload, binlog monitor, replication slave, slave monitor on *.* to ark@'127.0.0.1';
             """;
 
     private final List<Node> nodes = new ArrayList<>();

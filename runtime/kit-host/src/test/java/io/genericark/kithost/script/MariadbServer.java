@@ -1,12 +1,17 @@
 package io.genericark.kithost.script;
 
+import static org.awaitility.Awaitility.await;
+
+import io.genericark.testing.HardenedMariadb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The files of a small MariaDB that listens on loopback, and its clients. The kit starts it. */
+/** The files of a small, hardened MariaDB that listens on loopback, and its clients. The kit starts it. */
 final class MariadbServer {
 
     /** Each of these takes a GTID, also on a replica. */
@@ -17,6 +22,9 @@ final class MariadbServer {
     private static final String USER = "mysql";
 
     private final Path home;
+
+    /** The kit's parameter. */
+    String program = "";
 
     /** Creates the directory and the option file, but no data. */
     MariadbServer(Path directory) throws IOException {
@@ -33,7 +41,7 @@ final class MariadbServer {
                 key_buffer_size = 1M
                 max_connections = 20
                 tmpdir = %s
-                """.formatted(home));
+                """.formatted(home) + HardenedMariadb.settings(home));
     }
 
     Path config() {
@@ -72,6 +80,7 @@ final class MariadbServer {
                         "--datadir=" + data(),
                         "--auth-root-socket-user=" + USER,
                         "--skip-test-db",
+                        "--autocommit=1",
                         "--extra-file=" + extra));
     }
 
@@ -80,12 +89,41 @@ final class MariadbServer {
         Services.run("root", List.of("cp", "-a", original.data().toString(), data().toString()));
     }
 
+    /** Leaves only the settings that make it small, as released kits need it. */
+    void soften() throws IOException {
+        Files.writeString(config(), Files.readString(config()).replace(HardenedMariadb.settings(home), ""));
+    }
+
+    void configure(String lines) throws IOException {
+        Files.writeString(config(), lines + "\n", StandardOpenOption.APPEND);
+    }
+
+    /** Starts the server without the kit, and returns when it answers. */
+    Process startAlone(String... options) throws IOException {
+        ProcessBuilder server = new ProcessBuilder(
+                        Services.MARIADB.toString(),
+                        "--defaults-file=" + config(),
+                        "--user=" + USER,
+                        "--datadir=" + data(),
+                        "--socket=" + socket(),
+                        "--skip-networking")
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("alone.log").toFile());
+        server.command().addAll(List.of(options));
+        Process process = server.start();
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> !process.isAlive() || !ask("select 1").isEmpty());
+        return process;
+    }
+
     /** A client program, as root. */
     ProcessBuilder client() {
         return new ProcessBuilder(
                 "mariadb",
                 "--no-defaults",
                 "--socket=" + socket(),
+                HardenedMariadb.CLIENT_OPTION,
                 "--batch",
                 "--skip-column-names",
                 "--unbuffered",

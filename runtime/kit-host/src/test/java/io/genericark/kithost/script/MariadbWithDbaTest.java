@@ -1,26 +1,15 @@
 package io.genericark.kithost.script;
 
-import static io.genericark.testing.Prerequisites.require;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.genericark.api.Health;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Position;
-import io.genericark.kitclient.protocol.Python;
-import io.genericark.kithost.SampleKits;
-import io.genericark.kithost.child.Children;
-import io.genericark.process.ProcessMarker;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -96,23 +85,10 @@ class MariadbWithDbaTest extends MariadbReplicas {
     @Test
     void aFilterOfTheBinaryLogIsAWarning() throws Exception {
         define(A);
-        Files.writeString(server(A).config(), "binlog_ignore_db = shop\n", StandardOpenOption.APPEND);
+        server(A).configure("binlog_ignore_db = shop");
         set.create(A, 0);
 
         assertThat(kit.quickCheck(set.on(A)).toString()).contains("binlog_ignore_db keeps writes from the replicas");
-    }
-
-    @Test
-    void noCopyIsMadeWithoutAPreparedTransaction() throws Exception {
-        begin(1, A, B);
-        server(A).ask("xa start 'x'; insert into shop.numbers values (-1); xa end 'x'; xa prepare 'x'");
-
-        assertThatThrownBy(() -> set.rebuild(B)).hasMessageContainingAll("prepared XA", "XA RECOVER");
-
-        server(A).ask("xa commit 'x'");
-        set.rebuild(B);
-        settle(A, B);
-        assertThat(server(B).numbers()).contains("-1");
     }
 
     @Test
@@ -129,10 +105,13 @@ class MariadbWithDbaTest extends MariadbReplicas {
 
     @Test
     void anUpgradeFindsTheCopyThatLostARowAndMixedVersionsAgreeOnPositions() throws Exception {
-        RecoveryKit released = releasedKit();
+        RecoveryKit released = releasedKit(RELEASE_0_3_0);
         routine = "do 0";
         define(A, B, C);
-        List.of(A, B, C).forEach(node -> set.install(node, released));
+        for (String node : List.of(A, B, C)) {
+            server(node).soften();
+            set.install(node, released);
+        }
         create(1, B, C);
         server(B).ask("flush privileges");
         server(A).ask("insert into shop.numbers values (-1); insert into shop.numbers values (-2)");
@@ -167,27 +146,6 @@ class MariadbWithDbaTest extends MariadbReplicas {
         set.promote(to, 1);
         assertThat(set.lead().position().offset()).isGreaterThan(last.offset());
         settle(to, from, third);
-    }
-
-    /** One file, as a user may have copied it. */
-    private RecoveryKit releasedKit() throws Exception {
-        Path checkout = SampleKits.DIRECTORY.resolve("..");
-        assumeFalse(Files.exists(checkout.resolve(".git/shallow")), "this is a shallow clone; git fetch --unshallow");
-        Path scripts = Files.createDirectory(root.resolve("released"));
-        Process git = new ProcessBuilder(
-                        "git", "-C", checkout.toString(), "show", RELEASE_0_3_0 + ":scripts/mariadb.py")
-                .redirectOutput(scripts.resolve("mariadb.py").toFile())
-                .start();
-        require(git.waitFor() == 0, "this checkout has no commit " + RELEASE_0_3_0);
-        Path output = root.resolve("output");
-        Children children = new Children(output, new ProcessMarker("ARK_RUN", output.toString()));
-        ScriptKits kits = new ScriptKits(scripts, children, Python.SYSTEM, output.resolve("copies"), _ -> true);
-        List<RecoveryKit> loaded = new ArrayList<>();
-        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
-            kits.load(each -> loaded.add(each.kit()), _ -> {});
-            return !loaded.isEmpty();
-        });
-        return loaded.getFirst();
     }
 
     @Test
@@ -357,10 +315,6 @@ class MariadbWithDbaTest extends MariadbReplicas {
             set.killAll();
             Services.run("root", List.of("umount", "--lazy", disk.toString()));
         }
-    }
-
-    private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(1));
     }
 
     private int sessions(String node, String condition) throws Exception {

@@ -1,0 +1,50 @@
+"""Tells the members among a primary's replicas from outsiders."""
+
+from __future__ import annotations
+
+from ark_mariadb.peer import Peer, Status, first_server_id
+from ark_mariadb.server import quoted
+
+SENDERS = '''select (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_CLIENTS'),
+  count(if(user = {0} and command = 'Binlog Dump', 1, null)), count(if(command = 'Killed', 1, null)),
+  coalesce(group_concat(if(user <> {0} and command = 'Binlog Dump', concat(user, '@', host), null)), '')
+  from information_schema.processlist; show slave hosts'''
+
+
+class Senders:
+    """The sessions that send the binary log. That of a member has the members' account and a node's server id.
+
+    MariaDB accepts the acknowledgement of any replica that asks for it, and tells only how many have asked.
+    """
+
+    def __init__(self, server: Peer) -> None:
+        answer = server.ask(SENDERS.format(quoted(server.peer_user)))
+        if not answer.ok:
+            raise server.ctx.KitError('TRANSIENT', f'cannot list the replicas: {answer.error}')
+        self.server = server
+        self.acknowledging, self.with_account, self.ending = map(int, answer.rows[0][:3])
+        # Also those that the resource is no longer extended to.
+        self.nodes = [node for server_id, host, *_ in answer.rows[2:] for node in {host.removeprefix('ark:'), *server.others}
+                      if int(server_id) - first_server_id(node) in (0, 1)]
+        self.outsiders = set(filter(None, answer.rows[0][3].split(',')))
+        if self.with_account > len(self.nodes):
+            self.outsiders.add(f'a copy of a node, as {server.peer_user}')
+
+    def doubt(self, replicas: dict[str, Status]) -> str:
+        """Why an acknowledged commit may be on no member; empty if it is on one. `replicas` are the members that answer and follow."""
+        server, file = self.server, f'{self.server.own}/harmless-outsiders'
+        known = set(server.read(file).splitlines())
+        members = min(self.with_account, len(self.nodes))
+        accounted = max(0, min(members, len(replicas)) - sum(not its.acknowledges for its in replicas.values()))
+        silent = max(0, members - len(replicas)) + self.ending
+        if self.acknowledging <= accounted:
+            harmless = self.outsiders
+        elif self.acknowledging <= accounted + silent:  # a session asks only once, so an earlier result still holds
+            harmless = self.outsiders & known
+        else:
+            harmless = set()
+        if harmless != known:
+            server.write(file, '\n'.join(harmless))
+        suspects = ', '.join(sorted(self.outsiders - harmless))
+        return suspects and (f'a replica outside the cluster may acknowledge commits that no node has: {suspects}.'
+                             ' Next, there: STOP SLAVE; SET GLOBAL rpl_semi_sync_slave_enabled = OFF; START SLAVE')
