@@ -9,7 +9,8 @@
 //
 // With the policy replication=asynchronous, a server always starts as a replica of nothing, and such a server refuses replicas
 // of its own. It becomes the primary only after its data was checked. So a primary that restarts empty cannot empty the others.
-// Redis forgets its replication offset at a restart. So the primary writes its position into the data (KEY) at every check.
+// Redis forgets its replication offset at a restart. So the primary writes its position into the data at every check: into a key (KEY),
+// and into a library of functions (LIBRARY), which neither eviction nor FLUSHALL removes.
 
 export const kit = {
   summary: 'Redis or Valkey, with replicas or with its data on a shared disk',
@@ -134,6 +135,9 @@ function risk(ctx, info) {
   if (info.aof_last_write_status !== 'ok' || info.rdb_last_bgsave_status !== 'ok') {
     return `Redis cannot save, and may refuse writes. Next: check the disk, and read ${file(ctx, 'redis.log')}`;
   }
+  if (ctx.replication && info.maxmemory !== '0' && info.maxmemory_policy.startsWith('allkeys') && !hasFunctions(ctx)) {
+    return `Redis may evict the key ${KEY}, which would prevent a failover. Next: use Redis 7 or later and allow FUNCTION, or a volatile maxmemory-policy`;
+  }
   if (!ctx.param('durable')) return '';
   if (ctx.replication) {
     return info.aof_enabled === '1' ? '' : 'without appendonly yes, a power cut of all nodes loses the writes since the last snapshot.'
@@ -144,6 +148,44 @@ function risk(ctx, info) {
   if (info.aof_enabled === '1' && setting('appendfsync') === 'always' && setting('no-appendfsync-on-rewrite') === 'no') return '';
   return 'a crash can lose acknowledged writes unless Redis has appendonly yes, appendfsync always and no-appendfsync-on-rewrite no.'
     + ` Next: set them with CONFIG SET first, then in redis.conf; or accept it: ark resource set ${ctx.tag} durable=false --now`;
+}
+
+/** After it has failed to save, Redis answers PING as it answers a write. */
+const refusesWrites = (ctx, info) => (info.aof_last_write_status !== 'ok' || info.rdb_last_bgsave_status !== 'ok')
+  && ask(ctx, 'PING').stdout.startsWith('MISCONF');
+
+const cannotSave = (ctx) => `Redis refuses writes, because it cannot save. Next: check the disk, and read ${file(ctx, 'redis.log')}`;
+
+// Prints the directives of the configuration in $1. STARTED keeps them from the last start.
+const DIRECTIVES = String.raw`cd "$1"; umask 077; grep -v '^[[:space:]]*\(#\|$\)' redis.conf`;
+const STARTED = 'ark-started';
+
+// The kit sets these, and CONFIG REWRITE adds the last.
+const OVERRIDDEN = /^(dir|port|daemonize|supervised|pidfile|logfile|(replica|slave)(of|-read-only|-serve-stale-data)|(master|primary)auth|user)$/;
+
+/** A value as CONFIG GET prints it, between spaces. */
+function normal(value) {
+  const words = value.toLowerCase().replace(/["'\\]/g, '').trim().split(/\s+/).map((word) => {
+    const [, number, unit, binary] = /^(\d+)([kmg])(b?)$/.exec(word) ?? [];
+    return number ? Number(number) * (binary ? 1024 : 1000) ** ('kmg'.indexOf(unit) + 1) : word.replace(/^replica$/, 'slave');
+  });
+  return ` ${words.join(' ')} `;
+}
+
+/** A warning for the directives that have changed since the start and are not in force; empty if there are none. */
+function pendingRestart(ctx) {
+  const diff = asUser(ctx, ['sh', '-c', `${DIRECTIVES} | diff ${STARTED} -`, 'sh', ctx.param('data-directory')]).stdout;
+  const changes = [...diff.matchAll(/^([<>])\s+(\S+)(.*)$/gm)].map(([, side, name, value]) => ({ isNew: side === '>', name: name.toLowerCase(), value }));
+  const pending = [...new Set(changes.map(({ name }) => name))].filter((name) => !OVERRIDDEN.test(name)).filter((name) => {
+    const answer = ask(ctx, 'CONFIG', 'GET', name);
+    const [known, running] = answer.stdout.split('\n');
+    if (known !== name) return answer.ok && !known; // such as rename-command
+    const isInForce = ({ value }) => normal(running).includes(normal(value));
+    const own = changes.filter((each) => each.name === name);
+    return own.some(({ isNew }) => isNew) ? !own.filter(({ isNew }) => isNew).every(isInForce) : own.some(isInForce);
+  });
+  return pending.length === 0 ? '' : `${pending.join(', ')} changed in ${file(ctx, 'redis.conf')} on ${ctx.node}, and awaits a restart.`
+    + ` Next: ark ${ctx.replication ? 'data' : 'resource'} restart ${ctx.tag}`;
 }
 
 /** Whether the server itself runs, and not only a child of it. */
@@ -158,6 +200,7 @@ function start(ctx) {
   const options = ['--dir', directory, '--port', local(ctx).port, '--daemonize', 'yes', '--supervised', 'no',
     '--pidfile', file(ctx, 'redis.pid'), '--logfile', file(ctx, 'redis.log')];
   if (ctx.replication) options.push('--replica-read-only', 'yes', '--replica-serve-stale-data', 'yes', '--replicaof', ...NOWHERE);
+  asUser(ctx, ['sh', '-c', `${DIRECTIVES} > ${STARTED} || rm -f ${STARTED}`, 'sh', directory]);
   ctx.gate();
   const started = ctx.exec([program(ctx), file(ctx, 'redis.conf'), ...options], { user: user(ctx), cwd: directory, shared: !!ctx.replication });
   if (!started.ok) {
@@ -203,13 +246,22 @@ const NOWHERE = ['127.0.0.1', '0'];
 /** Holds `offset,term,identity,state`. The state is `final` if no write can have followed, and otherwise `open`. */
 const KEY = 'ark:replication';
 
+/** Has the same mark in a comment. It needs Redis 7, and counts only while the key is missing. */
+const LIBRARY = 'ark_replication';
+const READ_LIBRARY = ['FUNCTION', 'LIST', 'LIBRARYNAME', LIBRARY, 'WITHCODE'];
+const library = (mark) => `#!lua name=${LIBRARY}\n--[[\n${mark}\n]]\nredis.register_function('${LIBRARY}', function() end)`;
+const hasFunctions = (ctx) => !ask(ctx, 'FUNCTION', 'LIST', 'LIBRARYNAME', 'ark-none').stdout.trim();
+
 // Raises the offset, which is at least ARGV[1], by ARGV[2]. A script that has deleted may write when the memory is full.
 const ADVANCE = "local old = tonumber((redis.call('get', KEYS[1]) or ''):match('^%d+')) or 0"
   + " local new = string.format('%.0f', math.max(old, tonumber(ARGV[1])) + tonumber(ARGV[2])) .. ARGV[3]"
   + " redis.call('del', KEYS[1]) redis.call('set', KEYS[1], new) return new";
 
-// Replaces the file $1 with the input, in one step.
-const WRITE = 'new=$(mktemp "$1.XXXXXX"); cat > "$new"; sync "$new"; mv -fT "$new" "$1"';
+// Replaces the file $1 with $2, in one step. On a full disk, it overwrites the file's only sector.
+const WRITE = String.raw`
+new=$(mktemp "$1.XXXXXX") && printf '%-512s' "$2" > "$new" && sync "$new" && exec mv -fT "$new" "$1"
+rm -f "$new"
+printf '%-512s' "$2" | dd of="$1" conv=nocreat,notrunc,fsync status=none`;
 
 // Moves the data files in $1 to ark-replaced, unless there are none.
 const SET_ASIDE = String.raw`
@@ -235,7 +287,7 @@ function change(ctx, what, command, options = {}) {
   must(ctx, what, { ...answer, ok: answer.stdout.startsWith('OK') });
 }
 
-/** The last value of KEY in a text; null if there is none. */
+/** The first mark in a text; null if there is none. */
 function parseMark(text) {
   const parts = /^(\d+),(\d+),([^,\s]+),(open|final)$/m.exec(text);
   return parts && { identity: parts[3], epoch: Number(parts[2]), offset: Number(parts[1]), isFinal: parts[4] === 'final' };
@@ -245,8 +297,23 @@ function readMark(ctx) {
   const answer = ask(ctx, 'GET', KEY);
   const mark = parseMark(answer.stdout);
   must(ctx, `read the key ${KEY}`, { ...answer, ok: answer.ok && (mark || !answer.stdout.trim()) });
-  return mark;
+  return mark ?? parseMark(ask(ctx, ...READ_LIBRARY).stdout);
 }
+
+/** What the server of a node says about its replication, and its mark. */
+function survey(ctx, node) {
+  const answer = call(ctx, place(ctx, node), [], { input: `INFO replication\nGET ${KEY}\n${READ_LIBRARY.join(' ')}\n`, timeout: 2000 });
+  return { node, answer, its: fields(answer.stdout), mark: parseMark(answer.stdout) };
+}
+
+/** The members that follow this primary. They may know it by another address. */
+function followers(ctx, info) {
+  return Object.keys(ctx.replication.addresses).filter((node) => node !== ctx.node).map((node) => survey(ctx, node))
+    .filter(({ its }) => its.master_link_status === 'up' && its.master_replid === info.master_replid);
+}
+
+const sendLines = (ctx, commands) => call(ctx, local(ctx), [], { input: `${commands.join('\n')}\n` });
+const asLine = (command) => command.map((word) => `"${word}"`).join(' ');
 
 /**
  * What this node knows even if its data is lost: the identity, and on a primary or former primary its term, its offset and the
@@ -261,7 +328,7 @@ function readRecord(ctx) {
 
 function writeRecord(ctx, record) {
   const path = file(ctx, 'ark-replication');
-  must(ctx, `write ${path}`, asUser(ctx, ['sh', '-ec', WRITE, 'sh', path], JSON.stringify(record)));
+  must(ctx, `write ${path}`, asUser(ctx, ['sh', '-c', WRITE, 'sh', path, JSON.stringify(record)]));
   return record;
 }
 
@@ -288,11 +355,26 @@ function advance(ctx, record, info, state) {
 
 function writeMark(ctx, record, info) {
   ctx.gate();
-  const answer = ask(ctx, ...advance(ctx, record, info, 'open'));
+  const command = advance(ctx, record, info, 'open');
+  let answer = ask(ctx, ...command);
+  if (!parseMark(answer.stdout) && 'min_slaves_good_slaves' in info) answer = withoutReplicas(ctx, info, command);
   const mark = parseMark(answer.stdout);
   if (!mark) throw new ctx.KitError('TRANSIENT', `cannot write the key ${KEY}: ${said(answer)}`);
+  // If Redis refuses this for its memory or its replicas, it also refuses the writes of clients. The check warns of other causes.
+  ask(ctx, 'FUNCTION', 'LOAD', 'REPLACE', library(`${mark.offset},${mark.epoch},${mark.identity},open`));
   writeRecord(ctx, { identity: mark.identity, term: mark.epoch, offset: mark.offset, counters: counters(info) });
   return { identity: mark.identity, epoch: mark.epoch, offset: mark.offset };
+}
+
+/** Runs a command despite min-replicas-to-write, which stays in force for clients. A server whose memory is full queues nothing. */
+function withoutReplicas(ctx, info, command) {
+  const setting = ask(ctx, 'CONFIG', 'GET', 'min-replicas-to-write');
+  const least = lines(setting.stdout)[1];
+  must(ctx, 'read min-replicas-to-write', { ...setting, ok: /^\d+$/.test(least) });
+  const transaction = ['MULTI', 'CONFIG SET min-replicas-to-write 0', asLine(command), `CONFIG SET min-replicas-to-write ${least}`, 'EXEC'];
+  const answer = sendLines(ctx, transaction);
+  if (!/^OOM /m.test(answer.stdout)) return answer;
+  return sendLines(ctx, ['CONFIG SET maxmemory 0', ...transaction, `CONFIG SET maxmemory ${info.maxmemory}`]);
 }
 
 /** Whether this is the data of a primary that was killed. It may have writes after its mark, which no other copy has. */
@@ -313,25 +395,39 @@ function stopReplicated(ctx) {
   stop(ctx);
 }
 
-/** Writes the final mark and holds all later writes in one transaction. If that fails, no replica counts as complete. */
+/**
+ * Writes the final mark and holds all later writes in one transaction. If that fails, no replica counts as complete.
+ * A server that cannot save writes that mark for its replicas alone.
+ */
 function stopPrimary(ctx) {
   const { info } = examine(ctx);
   const record = info?.role === 'master' ? readRecord(ctx) : null;
-  if (record?.term === ctx.replication.term) {
-    const mark = advance(ctx, record, info, 'final').map((word) => `"${word}"`).join(' ');
-    const answer = call(ctx, local(ctx), [], { input: `CONFIG SET maxmemory 0\nMULTI\n${mark}\nCLIENT PAUSE 86400000 WRITE\nEXEC\n` });
-    if (parseMark(answer.stdout)) awaitReplicas(ctx);
-    else ctx.warn(`cannot write the final position: ${said(answer)}`);
+  if (record?.term !== ctx.replication.term) return stopReplicated(ctx);
+  const replicas = followers(ctx, info).map(({ node }) => node);
+  const givesUpSaving = replicas.length > 0 && refusesWrites(ctx, info);
+  const givesUpAof = givesUpSaving && info.aof_last_write_status !== 'ok';
+  const lifted = ['min_slaves_good_slaves' in info && 'min-replicas-to-write 0', givesUpSaving && 'stop-writes-on-bgsave-error no',
+    givesUpAof && 'appendonly no'].filter(Boolean);
+  const answer = sendLines(ctx, ['CONFIG SET maxmemory 0', 'MULTI', ...lifted.map((setting) => `CONFIG SET ${setting}`),
+    asLine(advance(ctx, record, info, 'final')), 'CLIENT PAUSE 86400000 WRITE', 'EXEC']);
+  const final = parseMark(answer.stdout);
+  if (!final) ctx.warn(`cannot write the final position: ${said(answer)}`);
+  if (final && awaitReplicas(ctx, replicas, final)) {
+    if (givesUpSaving) return kill(ctx);
+    ask(ctx, 'CONFIG', 'SET', 'shutdown-timeout', '0'); // Redis 7 would wait for replicas outside the cluster
+  } else if (givesUpAof) {
+    ask(ctx, 'CONFIG', 'SET', 'appendonly', 'yes');
   }
   stopReplicated(ctx);
 }
 
-function awaitReplicas(ctx) {
-  const replication = () => fields(ask(ctx, 'INFO', 'replication').stdout);
-  const end = Number(replication().master_repl_offset);
-  const isBehind = (line) => Number(/state=online,offset=(\d+)/.exec(line)?.[1] ?? end) < end;
+/** Whether any of these members has the final mark, after up to 10 s for all of them. */
+function awaitReplicas(ctx, nodes, final) {
   const deadline = Math.max(ctx.timeLeft() - 10000, 20000);
-  while (Object.values(replication()).some(isBehind) && ctx.timeLeft() > deadline) ctx.sleep(50);
+  for (let behind = nodes; ; ctx.sleep(20)) {
+    behind = behind.filter((node) => survey(ctx, node).mark?.offset !== final.offset);
+    if (behind.length === 0 || ctx.timeLeft() <= deadline) return behind.length < nodes.length;
+  }
 }
 
 /** Leaves a server that runs as a replica, and returns its INFO. */
@@ -395,6 +491,7 @@ function recoverPrimary(ctx) {
     kill(ctx);
   }
   const info = run(ctx);
+  if (info.role === 'master' && refusesWrites(ctx, info)) throw new ctx.KitError('BROKEN', cannotSave(ctx));
   if (info.role === 'master') return;
   const mark = readMark(ctx);
   if (info.master_port !== NOWHERE[1] || info.aof_enabled !== '1' || mark?.epoch !== record.term || mark.offset < record.offset) {
@@ -408,13 +505,12 @@ export function lead(ctx) {
   requireAsynchronous(ctx);
   const { info, reason } = examine(ctx);
   if (info?.role !== 'master') throw new ctx.KitError('TRANSIENT', reason ?? 'the server here is a replica');
-  const mine = writeMark(ctx, readRecord(ctx) ?? newRecord(ctx), info);
-  const standbys = Object.keys(ctx.replication.addresses).filter((node) => node !== ctx.node).flatMap((node) => {
-    const answer = call(ctx, place(ctx, node), [], { input: `INFO replication\nGET ${KEY}\n`, timeout: 2000 });
-    const mark = parseMark(answer.stdout);
-    const its = fields(answer.stdout); // it may know this server by another address
-    if (its.master_link_status !== 'up' || its.master_replid !== info.master_replid) return [];
+  // Without a new mark, Redis's own offsets tell which replicas have everything.
+  const last = refusesWrites(ctx, info) ? readMark(ctx) : null;
+  const mine = last ? { identity: last.identity, epoch: last.epoch, offset: last.offset } : writeMark(ctx, readRecord(ctx) ?? newRecord(ctx), info);
+  const standbys = followers(ctx, info).flatMap(({ node, its, mark }) => {
     if (mark?.identity !== mine.identity || mark.epoch !== mine.epoch) return [];
+    if (last && Number(its.slave_repl_offset) < Number(info.master_repl_offset)) return [];
     return [{ node, offset: mark.offset, caughtUp: mine.offset - mark.offset <= CAUGHT_UP_BYTES }];
   });
   return { position: mine, unit: 'bytes', acknowledgers: { nodes: [], count: 0 }, standbys };
@@ -432,15 +528,18 @@ export function follow(ctx) {
   if (!ctx.owner || ctx.owner === ctx.node || !floor) throw new ctx.KitError('TRANSIENT', 'there is no primary to follow');
   const { address, port } = place(ctx, ctx.owner);
   if (rebuild) {
-    const answer = call(ctx, { address, port }, ['GET', KEY]);
-    if (!parseMark(answer.stdout)) throw unreachable(ctx, said(answer));
+    const { answer, mark } = survey(ctx, ctx.owner);
+    if (!mark) throw unreachable(ctx, said(answer));
     ctx.gate();
     stopReplicated(ctx);
     must(ctx, 'set the data aside', asUser(ctx, ['sh', '-ec', SET_ASIDE, 'sh', ctx.param('data-directory')]));
   }
   let info = runReplica(ctx);
   const record = readRecord(ctx);
-  if (follows(ctx, info, ctx.owner) && record && !record.term) return;
+  if (follows(ctx, info, ctx.owner) && record && !record.term) {
+    const warning = pendingRestart(ctx);
+    return warning ? ctx.warn(warning) : undefined;
+  }
   if (!pointsAt(ctx, info, ctx.owner)) {
     const mark = readMark(ctx);
     if (mark ? mark.identity !== floor.identity : hasKeys(info) && record?.identity !== floor.identity) {
@@ -482,6 +581,24 @@ function keepDiscarded(ctx) {
 
 export const unfollow = stopReplicated;
 
+// What a primary needs. Redis checks a command's name and permission when it queues it, and with these arguments it would do nothing.
+const NEEDED = ['REPLICAOF none none', 'CONFIG SET none none', 'CONFIG GET none', 'CLIENT PAUSE none', `EVAL "return 0" 1 ${KEY}`, `GET ${KEY}`];
+
+/** Why the replica that runs here would fail as a primary; empty if no reason is known. */
+function obstacle(ctx) {
+  const { info } = ctx.replication ? examine(ctx) : { info: null };
+  if (info?.role !== 'slave') return '';
+  if (refusesWrites(ctx, info)) return cannotSave(ctx);
+  const answer = sendLines(ctx, ['MULTI', ...NEEDED, 'DISCARD']);
+  const refusal = answer.ok && lines(answer.stdout).find((line) => !/^(OK|QUEUED)$/.test(line));
+  return refusal ? `Redis refuses a command of the promotion: ${refusal}. Next: remove its rename-command, or allow it for the user default` : '';
+}
+
+export function prepareMove(ctx) {
+  const why = ctx.move?.side === 'target' && obstacle(ctx);
+  if (why) throw new ctx.KitError('DENIED', why);
+}
+
 // ---- the usual actions
 
 export function restore(ctx) {
@@ -490,6 +607,7 @@ export function restore(ctx) {
   if (ctx.exists(file(ctx, 'ark-replication'))) { // its writes are no longer marked, so it becomes another database than its replicas
     ctx.gate();
     must(ctx, `delete the key ${KEY}`, ask(ctx, 'DEL', KEY));
+    if (parseMark(ask(ctx, ...READ_LIBRARY).stdout)) change(ctx, `delete the library ${LIBRARY}`, ['FUNCTION', 'DELETE', LIBRARY]);
     must(ctx, 'end replication', asUser(ctx, ['rm', '-f', file(ctx, 'ark-replication')]));
   }
 }
@@ -511,7 +629,8 @@ export function recover(ctx) {
 export function quickCheck(ctx) {
   const { health, reason, info } = examine(ctx);
   if (info && info.role !== 'master') return { health: 'failed', reason: 'the server here is a replica' };
-  return info ? { health, warning: risk(ctx, info) } : { health, reason };
+  if (info && ctx.replication && refusesWrites(ctx, info)) return { health: 'failed', reason: cannotSave(ctx) };
+  return info ? { health, warning: [risk(ctx, info), pendingRestart(ctx)].filter(Boolean).join('. ') } : { health, reason };
 }
 
 /** No answer counts as failed here. */
@@ -544,6 +663,8 @@ export function preflight(ctx) {
   if (!asUser(ctx, ['test', '-r', config, '-a', '-w', directory]).ok) {
     return [{ severity: 'error', what: `${user(ctx)} cannot read ${config} or write next to it`, next: `chown -R ${user(ctx)} ${directory}` }];
   }
+  const why = obstacle(ctx);
+  if (why) return [{ severity: 'error', what: 'this replica could not be promoted', why }];
   return [{ severity: 'ok', what: `${programName(ctx)} ${version[1]} runs as ${user(ctx)}, and can read ${config}` }];
 }
 

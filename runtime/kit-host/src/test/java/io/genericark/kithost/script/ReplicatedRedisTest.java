@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.api.ContractContext;
 import io.genericark.api.FreePort;
 import io.genericark.api.Health;
+import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
+import io.genericark.api.Replicable;
 import io.genericark.api.Replicable.Position;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.protocol.Python;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +40,17 @@ class ReplicatedRedisTest {
     private static final String B = "node-b";
     private static final String PASSWORD = "it's $ecret";
     private static final String AOF = "appendonly yes\n";
+
+    /** What the guides of Redis on security and replication recommend, as far as the kit's own guide allows it. */
+    private static final String HARDENED = """
+            protected-mode yes
+            min-replicas-to-write 1
+            min-replicas-max-lag 10
+            stop-writes-on-bgsave-error yes
+            rename-command KEYS ""
+            rename-command SHUTDOWN ""
+            rename-command DEBUG ""
+            """;
 
     private final RecoveryKit kit = SampleKitContract.load("redis", Python.SYSTEM);
     private final Map<String, Integer> ports = Map.of(A, FreePort.next(), B, FreePort.next());
@@ -108,6 +122,7 @@ class ReplicatedRedisTest {
     @Test
     void aReplicaThatIsCutOffIsBehindByTheWrittenBytesEvenOnAFullPrimary() throws Exception {
         begin(AOF);
+        ask(A, "CONFIG", "SET", "min-replicas-to-write", "0");
         Position cutOff = set.position(B);
         ask(A, "SET", "large", "x".repeat(50_000));
         ask(A, "CONFIG", "SET", "maxmemory", "1");
@@ -123,6 +138,7 @@ class ReplicatedRedisTest {
     @Test
     void anotherDatabaseIsReplacedOnlyOnRequest() throws Exception {
         begin(AOF);
+        ask(B, "CONFIG", "SET", "min-replicas-to-write", "0");
         ask(B, "REPLICAOF", "NO", "ONE");
         ask(B, "SET", "ark:replication", "1,1,another,final");
         Files.delete(root.resolve(B + "/ark-replication"));
@@ -145,16 +161,143 @@ class ReplicatedRedisTest {
         assertThatThrownBy(() -> kit.restore(set.on(A))).hasMessageContaining("cannot replicate synchronously");
     }
 
+    @Test
+    void aPrimaryThatNeedsAReplicaIsPromotedAndItsClientsWaitForOne() throws Exception {
+        begin(AOF);
+        load.during(() -> client(A), () -> {});
+        settle(A, B);
+        set.kill(A);
+        ask(B, "CONFIG", "SET", "maxmemory", "1");
+
+        set.promote(B, 0);
+
+        assertThat(ask(B, "CONFIG", "GET", "maxmemory")).isEqualTo("maxmemory\n1\n");
+        ask(B, "CONFIG", "SET", "maxmemory", "0");
+        assertThat(ask(B, "SET", "early", "write")).startsWith("NOREPLICAS");
+        assertThat(kit.quickCheck(set.on(B))).isEqualTo(Health.healthy());
+        settle(B, A);
+        assertThat(ask(B, "SET", "later", "write")).startsWith("OK");
+    }
+
+    @Test
+    void neitherEvictionNorFlushallRemovesThePosition() throws Exception {
+        begin(AOF);
+        ask(A, "CONFIG", "SET", "maxmemory-policy", "allkeys-lfu");
+        ask(A, "FLUSHALL");
+        Position last = set.lead().position();
+
+        ask(A, "CONFIG", "SET", "maxmemory", "1");
+        await().atMost(Duration.ofMinutes(1)).until(() -> ask(B, "DBSIZE").equals("0\n"));
+        set.kill(A);
+
+        assertThat(set.position(B)).isEqualTo(last);
+        set.promote(B, 0);
+    }
+
+    @Test
+    void aPrimaryWithAFullDiskHasFailedAndItsReplicaGetsEveryWrite() throws Exception {
+        Path disk = Files.createDirectory(root.resolve(A));
+        Services.run("root", List.of("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", disk.toString()));
+        try {
+            begin(AOF);
+            Services.run("root", List.of("sh", "-c", "! cat /dev/zero > \"$0\"/filler", disk.toString()));
+            assertThat(ask(A, "SET", "last", "x".repeat(10_000))).startsWith("OK");
+            await().atMost(Duration.ofMinutes(1)).until(() -> ask(A, "PING").startsWith("MISCONF"));
+
+            assertThat(kit.quickCheck(set.on(A))).isInstanceOf(Health.Failed.class);
+            assertThatThrownBy(() -> kit.recover(set.on(A))).hasMessageContaining("cannot save");
+            set.awaitFollowing(B);
+            Position reported = set.lead().position();
+            kit.remove(set.on(A));
+
+            assertThat(set.warnings(A)).isEmpty();
+            assertThat(set.position(B).offset())
+                    .isGreaterThan(reported.offset())
+                    .isGreaterThan(set.position(A).offset());
+            set.promote(B, 0);
+            Files.delete(disk.resolve("filler"));
+            settle(B, A);
+            assertThat(ask(A, "STRLEN", "last")).isEqualTo("10000\n");
+        } finally {
+            set.killAll();
+            Services.run("root", List.of("umount", "--lazy", disk.toString()));
+        }
+    }
+
+    @Test
+    void aReplicaOutsideTheClusterIsNotWaitedFor() throws Exception {
+        begin(AOF);
+        Process outsider = new ProcessBuilder(
+                        Services.REDIS.toString(),
+                        "--port",
+                        "0",
+                        "--unixsocket",
+                        "outsider.sock",
+                        "--masterauth",
+                        PASSWORD,
+                        "--replicaof",
+                        "127.0.0.1",
+                        String.valueOf(ports.get(A)))
+                .directory(root.toFile())
+                .redirectOutput(root.resolve("outsider.log").toFile())
+                .start();
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> ask(A, "INFO", "replication").split("state=online").length == 3);
+            Services.freeze(outsider.pid());
+
+            load.during(() -> client(A), () -> kit.remove(set.on(A)));
+
+            assertThat(root.resolve(A + "/redis.log")).content().doesNotContain("Waiting for replicas");
+            assertThat(set.position(B)).isEqualTo(set.position(A));
+        } finally {
+            outsider.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aPromotionThatWouldFailIsFoundWhileThePrimaryRuns() throws Exception {
+        begin(AOF);
+        set.prepareMove(B);
+
+        ask(B, "ACL", "SETUSER", "default", "-replicaof");
+
+        assertThatThrownBy(() -> set.prepareMove(B)).hasMessageContainingAll("NOPERM", "replicaof");
+        assertThat(((Preflight) kit).preflight(set.on(B)).toString()).contains("could not be promoted");
+    }
+
+    @Test
+    void aSettingThatAwaitsARestartIsAWarning() throws Exception {
+        begin(AOF);
+        for (String node : List.of(A, B)) {
+            ask(node, "CONFIG", "SET", "repl-backlog-size", "2mb");
+            ask(node, "CONFIG", "REWRITE");
+        }
+        settle(A, B);
+        for (String node : List.of(A, B)) {
+            Files.writeString(root.resolve(node + "/redis.conf"), "databases 4\n", StandardOpenOption.APPEND);
+        }
+
+        set.follow(B);
+
+        assertThat(List.of(set.warnings(B).toString(), kit.quickCheck(set.on(A)).toString()))
+                .allSatisfy(warning -> assertThat(warning).contains("databases changed", "ark data restart cache"));
+        ((Replicable) kit).unfollow(set.on(B));
+        set.follow(B, B);
+        assertThat(set.warnings(B)).isEmpty();
+    }
+
     private void begin(String persistence) throws Exception {
         Map<String, Callable<ContractContext>> resources = new HashMap<>();
         for (String node : ports.keySet()) {
-            Path data = Services.directoryOf("redis", root.resolve(node));
+            Path data = root.resolve(node);
+            Services.run("root", List.of("install", "-d", "-o", "redis", data.toString()));
             Files.writeString(data.resolve("redis.conf"), """
                     bind 127.0.0.1
                     requirepass "%s"
                     save ""
                     repl-diskless-sync-delay 0
-                    """.formatted(PASSWORD) + persistence);
+                    """.formatted(PASSWORD) + HARDENED + persistence);
             Map<String, String> parameters = Map.of(
                     "data-directory",
                     data.toString(),
