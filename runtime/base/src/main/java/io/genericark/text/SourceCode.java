@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  * A program without the text that is only there for people: comments, documentation, and messages that it merely prints. Spaces take their
  * place, so every line keeps its number. It is no parser: what it is not sure about stays.
  *
- * @param text its lines end with a line feed
+ * @param statements the program; its lines end with a line feed
  */
-public record SourceCode(Language language, String text) {
+public record SourceCode(Language language, String statements) {
 
     private static final int LONGEST_READ = 1024 * 1024;
     private static final Pattern INTERPRETER =
@@ -148,11 +148,12 @@ public record SourceCode(Language language, String text) {
         }
     }
 
-    /** The line of a position in the text, counted from 1; 0 in a compiled program. */
+    /** The line of a position in the statements, counted from 1; 0 in a compiled program. */
     public int line(int position) {
         return language == Language.COMPILED
                 ? 0
-                : (int) text.chars()
+                : (int) statements
+                                .chars()
                                 .limit(position)
                                 .filter(each -> each == '\n')
                                 .count()

@@ -74,7 +74,7 @@ public enum Python {
 
     /** Whether the code of a kit asks for the system's interpreter. The file itself may not load on GraalPy. */
     public static boolean isSystemDeclaredIn(String text) {
-        return DECLARED.matcher(SourceCode.of(SourceCode.Language.PYTHON, text).text())
+        return DECLARED.matcher(SourceCode.of(SourceCode.Language.PYTHON, text).statements())
                 .find();
     }
 }

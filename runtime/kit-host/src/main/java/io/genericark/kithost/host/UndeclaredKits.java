@@ -63,7 +63,7 @@ final class UndeclaredKits {
         String next =
                 "set checkAfterRemove to false in the kit's description, or to true if the check fails after a remove";
         return code(script).entrySet().stream()
-                .flatMap(file -> sign(file.getValue().text())
+                .flatMap(file -> sign(file.getValue().statements())
                         .map(sign -> new Guess(
                                 file.getKey().toString(),
                                 file.getValue().line(sign.end()),
@@ -102,7 +102,8 @@ final class UndeclaredKits {
             List<SourceCode> programs = List.copyOf(code.values());
             for (Path file : files) {
                 if (!code.containsKey(file)
-                        && programs.stream().anyMatch(program -> program.text().contains(name(file)))) {
+                        && programs.stream()
+                                .anyMatch(program -> program.statements().contains(name(file)))) {
                     code.put(file, SourceCode.read(file));
                 }
             }

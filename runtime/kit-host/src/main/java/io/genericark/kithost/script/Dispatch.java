@@ -32,7 +32,7 @@ final class Dispatch {
 
     Dispatch(SourceCode code) {
         this.code = code;
-        this.unquoted = new SourceCode(code.language(), code.text().replaceAll("[\"']", ""));
+        this.unquoted = new SourceCode(code.language(), code.statements().replaceAll("[\"']", ""));
         this.hasBareWords = code.language() == Language.SHELL || code.language() == Language.BATCH;
     }
 
@@ -59,7 +59,7 @@ final class Dispatch {
     /** Whether it runs the function that its argument names, as with {@code "$1"}. */
     boolean callsItsArgument() {
         String copies = COPY_OF_ARGUMENT
-                .matcher(unquoted.text())
+                .matcher(unquoted.statements())
                 .results()
                 .map(copy -> "|" + copy.group(1))
                 .collect(Collectors.joining());
@@ -67,27 +67,30 @@ final class Dispatch {
                 + ")(?!\\w)";
         return code.language() == Language.SHELL
                 ? line(unquoted, call, "").isPresent()
-                : LOOKUP.matcher(unquoted.text()).find();
+                : LOOKUP.matcher(unquoted.statements()).find();
     }
 
     /** How often the code has this word, alone or at the end of a name. */
     long count(String word) {
-        return Pattern.compile(word + "\\b").matcher(code.text()).results().count();
+        return Pattern.compile(word + "\\b")
+                .matcher(code.statements())
+                .results()
+                .count();
     }
 
     boolean readsArguments() {
-        return READS_ARGUMENTS.matcher(code.text()).find();
+        return READS_ARGUMENTS.matcher(code.statements()).find();
     }
 
     /** Such a script succeeds for every word that it does not know. */
     boolean endsWithCaseWithoutDefault() {
-        return code.text().strip().endsWith("esac")
-                && !OTHERWISE.matcher(code.text()).find();
+        return code.statements().strip().endsWith("esac")
+                && !OTHERWISE.matcher(code.statements()).find();
     }
 
     private static OptionalInt line(SourceCode code, String pattern, String verb) {
         Matcher found = Pattern.compile(pattern.replace("VERB", verb), Pattern.MULTILINE | Pattern.UNIX_LINES)
-                .matcher(code.text());
+                .matcher(code.statements());
         return found.find() ? OptionalInt.of(code.line(found.start())) : OptionalInt.empty();
     }
 }

@@ -159,7 +159,7 @@ public final class ShippedKits {
     private static UnloadedKit describe(String name, Path entry) throws IOException {
         boolean isDirectory = Files.isDirectory(entry);
         Path description = isDirectory ? entry.resolve("kit.conf") : entry;
-        String text = Files.exists(description) ? SourceCode.read(description).text() : "";
+        String text = Files.exists(description) ? SourceCode.read(description).statements() : "";
         return new UnloadedKit(
                 name,
                 literal(text, "version"),

@@ -46,7 +46,7 @@ record Verbs(List<String> words, boolean isCheckKnown, boolean areUnknown, Optio
         try {
             SourceCode code = SourceCode.read(file);
             return code.language() == SourceCode.Language.COMPILED
-                            || code.text().isBlank()
+                            || code.statements().isBlank()
                     ? NONE
                     : guessed(file, new Dispatch(code));
         } catch (IOException e) {

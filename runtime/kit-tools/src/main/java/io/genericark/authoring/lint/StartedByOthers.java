@@ -87,7 +87,7 @@ final class StartedByOthers {
             SourceCode code = SourceCode.read(file);
             return code.language() == SourceCode.Language.COMPILED
                     ? List.of()
-                    : code.text().lines().toList();
+                    : code.statements().lines().toList();
         } catch (IOException unreadable) {
             return List.of();
         }
