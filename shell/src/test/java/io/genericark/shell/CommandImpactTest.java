@@ -8,15 +8,20 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.KitReport;
+import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.NodeRole;
+import io.genericark.shell.dryrun.DryRun;
+import io.genericark.shell.dryrun.Impact;
 import io.genericark.shell.session.Console.Person;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.Time;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +49,21 @@ class CommandImpactTest extends WithWebService {
                         .code())
                 .isZero();
         assertThat(ark("restore only").code()).isZero();
+    }
+
+    @Test
+    void aServiceThatIsDownAlreadyIsNotStoppedByConfirmingItsRelease() {
+        runOnlyOnNodeA();
+        var epoch = cluster.state().placementOf(ONLY).epoch();
+        var blocked = new DryRun(cluster.state(), 0)
+                .submit(new Command.GiveUp(A, 1, epoch, ONLY, Action.QUICK_CHECK, "it has crashed"))
+                .submit(new Command.ReportBlocked(A, 1, epoch, ONLY, "no such process"))
+                .state();
+        assertThat(blocked.placementOf(ONLY).release().blocked()).containsKey(ONLY);
+
+        var released = new Command.ConfirmReleased(A, 1, new TreeSet<>(List.of(ONLY)));
+
+        assertThat(Impact.of(blocked, List.of(released), 0)).isEmpty();
     }
 
     /** Runs a command; the cluster does something whenever the command waits. */

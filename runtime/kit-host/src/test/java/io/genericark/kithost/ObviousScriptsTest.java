@@ -151,6 +151,16 @@ class ObviousScriptsTest {
     }
 
     @Test
+    void aNameThatAStandardModuleLacksInTheSandboxSaysWhatToAdd() {
+        assertThat(run("sandboxed", KitAction.QUICK_CHECK, "socket.socket(socket.AF_UNIX)")
+                        .reason())
+                .contains("AF_UNIX", Python.DECLARE_SYSTEM);
+        assertThat(run("sandboxed", KitAction.QUICK_CHECK, "'text'.size").reason())
+                .contains("size")
+                .doesNotContain(Python.DECLARE_SYSTEM);
+    }
+
+    @Test
     void aPackageThatTheSandboxLacksSaysWhatToAdd() {
         await().atMost(Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(host.latest().refused())

@@ -68,7 +68,10 @@ public record Impact(Kind kind, Tag service) {
                 .toList();
         var owner = after.placementOf(hierarchy.key()).owner();
         if (owner == null) {
-            return running.isEmpty() ? List.of() : List.of(Kind.STOPS);
+            // one that is still releasing after all moves is blocked, and so is down already
+            return running.stream().allMatch(tag -> before.placementOf(tag).phase() == Phase.RELEASING)
+                    ? List.of()
+                    : List.of(Kind.STOPS);
         }
         var kinds = new ArrayList<Kind>();
         if (known.stream()

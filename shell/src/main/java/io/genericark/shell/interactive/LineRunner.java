@@ -90,7 +90,8 @@ public final class LineRunner {
         Optional<Redirection> redirection;
         try {
             redirection = Redirection.of(text);
-            parts = Pipes.split(Words.of(redirection.map(Redirection::command).orElse(line)));
+            parts = Pipes.split(
+                    Words.of(Pipes.spaced(redirection.map(Redirection::command).orElse(line))));
             filters = parts.stream().skip(1).map(Filter::of).toList();
         } catch (IllegalArgumentException e) {
             tell("ark: {}", Message.of(e));

@@ -15,9 +15,11 @@ import java.util.regex.Pattern;
  * @param command the line before that
  */
 record Redirection(String command, Path file, StandardOpenOption mode) {
-    /** Quoted text and escaped characters, which are skipped, or the operator at the beginning of a word. */
-    private static final Pattern PART =
-            Pattern.compile("\\$'(?:\\\\.|[^'\\\\])*+'|'[^']*+'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.|(?<=\\s)>>?");
+    /** Quoted text, or an escaped character. */
+    static final String QUOTED = "\\$'(?:\\\\.|[^'\\\\])*+'|'[^']*+'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.";
+
+    /** What is quoted, which is skipped, or the operator at the beginning of a word. */
+    private static final Pattern PART = Pattern.compile(QUOTED + "|(?<=\\s)>>?");
 
     /** @throws IllegalArgumentException when the operator is not followed by exactly one file */
     static Optional<Redirection> of(String line) {

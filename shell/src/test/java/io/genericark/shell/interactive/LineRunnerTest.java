@@ -85,6 +85,19 @@ class LineRunnerTest {
         assertThat(out.toString().lines()).containsExactly(expected.split(" ", -1));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"|grep e-b", " |grep 'e-b'", "| grep e-b", "|tail -2|head -1"})
+    void aPipeNeedsNoSpaces(String filter) throws IOException {
+        assertThat(script("node list -o name" + filter)).isZero();
+        assertThat(out.toString().lines()).containsExactly("node-b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set web 'a|grep b'", "set web command=ls|head", "set web a\\|less", "set web a|b"})
+    void aBarInAValueIsNoPipe(String line) {
+        assertThat(Pipes.spaced(line)).isEqualTo(line);
+    }
+
     @Test
     void outputGoesToAFileWhichAFailureLeavesAlone() throws IOException {
         var file = dir.resolve("two words");

@@ -4,12 +4,17 @@ import io.genericark.process.FileAccess;
 import io.genericark.process.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Explains why a file in a scripts directory counts as a helper, when somebody takes it for a kit. Reads the disk. */
 public final class IgnoredScript {
+    /** As Windows and its editors save a script. */
+    private static final Pattern MISNAMED_SCRIPT = Pattern.compile("(?i)(.+)(\\.(?:m?js|py))(?:\\.txt)?");
+
     private IgnoredScript() {}
 
     /**
@@ -43,6 +48,11 @@ public final class IgnoredScript {
             return "it exports no action by name" + next
                     + "add export function restore(ctx) and export function remove(ctx)"
                     + (isProgram ? "; or to run it as a program, " + rename : "");
+        }
+        Matcher script = MISNAMED_SCRIPT.matcher(name);
+        if (script.matches()) {
+            return "no kit has such a file name" + next + "rename it to " + script.group(1)
+                    + String.valueOf(script.group(2)).toLowerCase(Locale.ROOT);
         }
         if (name.matches(".*\\.(jar|zip)")) {
             return "jars are not loaded from the scripts directory" + next + "ark plugin install " + file;

@@ -119,4 +119,11 @@ class SandboxedKit(Kit):
             error.update(message=str(thrown), next=thrown.next)
         elif isinstance(thrown, ImportError):
             error["next"] = "for installed packages and modules in C, " + self._advice
+        elif isinstance(thrown, AttributeError) and is_about_standard_module(thrown):
+            error["next"] = "if only the sandbox lacks it, " + self._advice
         return error
+
+
+def is_about_standard_module(thrown: AttributeError) -> bool:
+    words = str(thrown).split("'")
+    return words[0] == "module " and words[1].split(".")[0] in sys.stdlib_module_names
