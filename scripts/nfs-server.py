@@ -76,6 +76,18 @@ def status_of(reply: bytes) -> Optional[int]:
     return int.from_bytes(reply[28:32], 'big')
 
 
+def spelled_for_ganesha(client: str) -> List[str]:
+    """Ganesha reads only prefix lengths from 1 to 99, and silently drops a list of clients that has another."""
+    network = ipaddress.ip_network(client, strict=False)
+    if network.prefixlen == 0:
+        return [str(half) for half in network.subnets()]
+    if network.prefixlen < 100 and network.num_addresses > 1:
+        return [str(network)]
+    if network.num_addresses > 256:
+        raise ValueError(f'Ganesha cannot read the prefix length of {client}; use one below 100, or from 120')
+    return [str(address) for address in network]
+
+
 class Ganesha:
     """The server of one resource on this node."""
 
@@ -94,10 +106,12 @@ class Ganesha:
         return [process.pid for process in self.ctx.processes(name='ganesha.nfsd') if f' -f {self.config} ' in process.command]
 
     def networks(self, parameter: str) -> List[str]:
-        """Ganesha cannot read a prefix length of 0, and needs none for a single address."""
-        networks = [ipaddress.ip_network(client, strict=False) for client in self.ctx.param(parameter) or []]
-        halves = [half for network in networks for half in (network.subnets() if network.prefixlen == 0 else [network])]
-        return [str(network.network_address if network.num_addresses == 1 else network) for network in halves]
+        return [word for client in self.ctx.param(parameter) or [] for word in spelled_for_ganesha(client)]
+
+    def real(self, path: str) -> str:
+        """Without symbolic links, which Ganesha does not follow. The path itself if that cannot be told, as when the disk hangs."""
+        resolved = self.ctx.exec(['realpath', '--canonicalize-missing', '--', path], timeout=2000)
+        return resolved.stdout[:-1] if resolved.ok else path
 
     def obstacles(self) -> List['Finding']:
         """What keeps it from starting on this node, wherever the disk is."""
@@ -105,11 +119,13 @@ class Ganesha:
             return error(f'{name} cannot be used', why, f'ark resource set {self.ctx.tag} {name}=VALUE')
 
         paths = [('state-directory', self.state), ('run-directory', self.run), *(('directories', each) for each in self.directories)]
+        real = {path: self.real(path) for path in (self.state, *self.directories)}
+        paths += [('directories', real[each]) for each in self.directories if each.startswith('/') and real[each] != each]
         found = [wrong(name, f'{path!r} is not an absolute path without quotes, backslashes, . and ..')
                  for name, path in paths if not re.fullmatch(r'(/(?!\.\.?(/|$))[^/"\\\x00-\x1f]+)+', path)]
         found += [wrong('state-directory', f'clients could change it, because {directory} is exported')
-                  for directory in self.directories if f'{self.state}/'.startswith(f'{directory}/')]
-        if not self.directories or len(set(self.directories)) < len(self.directories):
+                  for directory in self.directories if f'{real[self.state]}/'.startswith(f'{real[directory]}/')]
+        if not self.directories or len({real[each] for each in self.directories}) < len(self.directories):
             found.append(wrong('directories', 'it must name each directory once'))
         if not self.ctx.param('clients') and not self.ctx.param('read-only-clients'):
             found.append(wrong('clients', 'it is empty, so no client could mount anything'))
@@ -158,7 +174,7 @@ class Ganesha:
                 'NFS_KRB5 { Active_krb5 = false; }\n'
                 f'NFSv4 {{ RecoveryBackend = fs; RecoveryRoot = "{self.state}"; Lease_Lifetime = {lease}; Grace_Period = {lease * 3 // 2};\n'
                 f'  Server_Scope = "ark-{self.name}"; Server_Owner = "ark-{self.name}"; Only_Numeric_Owners = true; }}\n'
-                + ''.join(f'EXPORT {{ Export_Id = {number}; Filesystem_Id = {number}.1; Path = "{directory}"; Pseudo = "{directory}";\n'
+                + ''.join(f'EXPORT {{ Export_Id = {number}; Filesystem_Id = {number}.1; Path = "{self.real(directory)}"; Pseudo = "{directory}";\n'
                           f'  Protocols = 4; Transports = TCP; SecType = sys; Access_Type = None; FSAL {{ Name = VFS; }}\n{clients}}}\n'
                           for number, directory in enumerate(self.directories, 1)))
 
@@ -242,7 +258,16 @@ class Ganesha:
             if status != 0:
                 why = f'NFS error {status}' if status else answer.stderr.strip() or 'the reply was not understood'
                 return {'health': 'unknown', 'reason': f'{directory} could not be checked: {why}'}
-        return {'health': 'healthy'}
+        return self.check_disks()
+
+    def check_disks(self) -> 'HealthWords':
+        """XFS still tells its free space after it has shut down."""
+        found = self.ctx.exec(['stat', '--dereference', '--format=', '--', *self.directories], timeout=max(500, min(8000, self.ctx.time_left() - 1000)))
+        if found.timed_out:
+            return {'health': 'unanswered', 'reason': 'the disk of an exported directory does not answer'}
+        if found.exit_code == 1:
+            return {'health': 'failed', 'reason': f'an exported directory cannot be read: {found.stderr.strip()}. Next: dmesg'}
+        return {'health': 'healthy'} if found.ok else {'health': 'unknown', 'reason': f'stat did not finish: {found.stderr.strip()}'}
 
     def enabled_units(self) -> List['Finding']:
         return [{'severity': 'warning', 'what': f'{unit} is enabled', 'why': 'it starts at boot and takes port 2049',

@@ -40,6 +40,9 @@ abstract class FileServerContract extends SampleKitContract {
     /** Reads a file through the server. */
     abstract String download(String name) throws Exception;
 
+    /** The directory that {@link #upload} writes to. */
+    abstract Path share();
+
     final String parameter(String name) throws Exception {
         return resource().parameters().asTexts().getOrDefault(name, "");
     }
@@ -108,6 +111,25 @@ abstract class FileServerContract extends SampleKitContract {
     /** Of one size for all names: nfs-cp cannot write 4,000 bytes by NFSv4. */
     private static String contentOf(String name) {
         return (name + "\n").repeat(400).substring(0, 2800);
+    }
+
+    /** The server still runs and listens then. */
+    @Test
+    final void aDiskThatHasFailedFailsTheCheckAndIsReleased(@TempDir Path scratch) throws Exception {
+        Services.need(Path.of("/usr/sbin/xfs_io"), "xfsprogs");
+        Path share = share();
+        String mount = "truncate -s 320M \"$0\"; mkfs.xfs -q \"$0\"; mount -o loop \"$0\" \"$1\"";
+        Services.run(
+                "root", List.of("sh", "-ec", mount, scratch.resolve("image").toString(), share.toString()));
+        try {
+            kit().restore(resource());
+            Services.run("root", List.of("xfs_io", "-x", "-c", "shutdown", share.toString()));
+
+            assertThat(kit().quickCheck(resource())).isInstanceOf(Health.Failed.class);
+        } finally {
+            kit().remove(resource());
+            Services.run("root", List.of("umount", share.toString()));
+        }
     }
 
     @Test

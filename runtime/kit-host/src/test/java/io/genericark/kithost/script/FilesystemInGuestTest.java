@@ -50,7 +50,7 @@ class FilesystemInGuestTest {
                 .doesNotContain("FAIL ");
     }
 
-    private static String guest() throws Exception {
+    static String guest() throws Exception {
         Process making = new ProcessBuilder(
                         KitFiles.ROOT.resolve("testbed/machines/storage").toString())
                 .redirectErrorStream(true)

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
+import io.genericark.api.Preflight;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,14 +27,18 @@ class NfsServerKitTest extends FileServerContract {
         super("nfs-server");
     }
 
-    @Override
-    Map<String, String> parameters(Path directory, int port) throws Exception {
+    static void needGanesha() {
         Services.need(Path.of("/usr/bin/ganesha.nfsd"), "nfs-ganesha nfs-ganesha-vfs");
-        Services.need(Path.of("/usr/bin/nfs-cp"), "libnfs-utils");
         Services.needRoot();
         Services.needNo(
                 Path.of("/run/rpcbind.sock"),
                 "Ganesha would change this machine's rpcbind; systemctl stop rpcbind.socket rpcbind");
+    }
+
+    @Override
+    Map<String, String> parameters(Path directory, int port) throws Exception {
+        needGanesha();
+        Services.need(Path.of("/usr/bin/nfs-cp"), "libnfs-utils");
         home = directory;
         return Map.of(
                 "directories",
@@ -57,6 +63,11 @@ class NfsServerKitTest extends FileServerContract {
     @Override
     Optional<Path> pidFile() {
         return Optional.of(home.resolve("run/ganesha.pid"));
+    }
+
+    @Override
+    Path share() {
+        return home.resolve("files");
     }
 
     @Override
@@ -111,6 +122,42 @@ class NfsServerKitTest extends FileServerContract {
         assertThatThrownBy(() -> kit().restore(with("clients", "*; }"))).hasMessageContaining("clients cannot be used");
         assertThatThrownBy(() -> kit().restore(with("directories", home.toString())))
                 .hasMessageContaining("state-directory cannot be used");
+    }
+
+    @Test
+    void aPathWithASymbolicLinkIsExportedUnderItsOwnName() throws Exception {
+        Files.move(home.resolve("files"), home.resolve("release-2"));
+        Files.createSymbolicLink(home.resolve("files"), Path.of("release-2"));
+        Files.writeString(home.resolve("release-2/name"), "text");
+
+        kit().restore(resource());
+
+        assertThat(download("name")).isEqualTo("text");
+    }
+
+    @Test
+    void aSymbolicLinkDoesNotHideThatTheStateIsExported() throws Exception {
+        Files.move(home.resolve("state"), home.resolve("files/state"));
+        Files.createSymbolicLink(home.resolve("state"), Path.of("files/state"));
+
+        assertThat(((Preflight) kit()).preflight(resource()))
+                .extracting(Preflight.Finding::what)
+                .contains("state-directory cannot be used");
+    }
+
+    @Test
+    void clientsMayHaveIpv6Addresses() throws Exception {
+        Files.writeString(home.resolve("files/name"), "text");
+        Map<String, String> parameters = new HashMap<>(resource().parameters().asTexts());
+        parameters.putAll(Map.of("address", "::1", "clients", "fd00::/64,::/127"));
+
+        kit().restore(ContractContext.open(kit(), resource().tag(), parameters));
+
+        assertThat(Services.run("root", List.of("nfs-cat", url("name").replace("127.0.0.1", "::1"))))
+                .isEqualTo("text");
+        assertThat(((Preflight) kit()).preflight(with("clients", "2001:db8::/112")))
+                .extracting(Preflight.Finding::what)
+                .contains("clients cannot be used");
     }
 
     private String url(String name) throws Exception {

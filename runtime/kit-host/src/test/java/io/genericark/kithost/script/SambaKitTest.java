@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,11 @@ class SambaKitTest extends FileServerContract {
     @Override
     Optional<Path> pidFile() {
         return Optional.of(home.resolve("run/smbd.pid"));
+    }
+
+    @Override
+    Path share() {
+        return home.resolve("a share");
     }
 
     @Override
@@ -128,6 +134,39 @@ class SambaKitTest extends FileServerContract {
                             .noneMatch(
                                     each -> each.info().commandLine().orElse("").contains("=" + home + "/run/")));
         }
+    }
+
+    /** Listing the shares starts samba-dcerpcd and its workers, which outlive smbd and have a session of their own. */
+    @Test
+    void removeLeavesNothingOpenWhileAClientHoldsAFile() throws Exception {
+        Files.writeString(share().resolve("held"), "text");
+        kit().restore(resource());
+        List<String> interactive = client("files", "%", "").subList(0, 8);
+        Process holder = new ProcessBuilder(interactive)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            holder.outputWriter().append("open held\n").flush();
+            Services.run(
+                    "root",
+                    Stream.concat(interactive.stream(), Stream.of("-L", "127.0.0.1"))
+                            .toList());
+            await().atMost(Duration.ofMinutes(2)).until(() -> openFiles().contains("/held"));
+            breakResource();
+
+            kit().remove(resource());
+
+            assertThat(openFiles()).isEmpty();
+        } finally {
+            holder.destroyForcibly();
+        }
+    }
+
+    /** In the share and the state directory, by any process. */
+    private String openFiles() throws Exception {
+        String list = "ls -l /proc/[0-9]*/fd /proc/[0-9]*/cwd 2>/dev/null | grep -F -e \"$0\" -e \"$1\"; :";
+        return Services.run("root", List.of("sh", "-c", list, share().toString(), parameter("state-directory")));
     }
 
     private String smbclient(String share, String account, String command) throws Exception {
