@@ -11,6 +11,7 @@ import io.genericark.core.command.CommandResult;
 import io.genericark.core.command.Submission;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.DataCopy;
 import io.genericark.core.resource.DataState;
 import io.genericark.core.resource.Resource;
@@ -62,6 +63,18 @@ class DataCommandsTest {
         assertThat(owner()).isNull();
         assertThat(refusal(new Command.Restore(DISK, B))).contains("its copy of disk is outdated");
         accept(new Command.Join(A, 2));
+        assertThat(owner()).isEqualTo(A);
+    }
+
+    /** The kit for DRBD relies on this when its remove finds that it has written alone. */
+    @Test
+    void aCopyThatIsOutdatedDuringASwitchoverDoesNotGetTheService() {
+        accept(new Command.Switchover(DISK, B, "", KitOverride.KITS));
+        assertThat(state.placementOf(DISK).phase()).isEqualTo(Phase.RELEASING);
+
+        accept(OUTDATE);
+        accept(new Command.Released(A, 1, state.placementOf(DISK).epoch(), DISK));
+
         assertThat(owner()).isEqualTo(A);
     }
 
