@@ -6,6 +6,7 @@ import io.genericark.core.NodeId;
 import io.genericark.demo.cluster.FreePorts;
 import io.genericark.process.Signals;
 import io.genericark.process.Signals.Signal;
+import io.genericark.testing.HardenedMariadb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,23 +32,28 @@ final class MariadbServers implements DatabaseServers {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
         this.root = root;
         this.nodes = nodes;
-        var owner = root.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("mysql");
         var freePorts = new FreePorts();
         for (var node : nodes) {
             ports.put(node, freePorts.next());
-            Files.setOwner(Files.createDirectory(home(node)), owner);
-            Files.writeString(optionFile(node), """
-                    [mariadbd]
-                    bind-address = 127.0.0.1
-                    skip-name-resolve
-                    innodb_buffer_pool_size = 16M
-                    innodb_log_file_size = 8M
-                    tmpdir = %s
-                    """.formatted(home(node)));
+            configure(node);
         }
     }
 
-    private Path home(NodeId node) {
+    /** Makes the directory and the option file of a server. */
+    void configure(NodeId node) throws IOException {
+        var owner = root.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("mysql");
+        Files.setOwner(Files.createDirectory(home(node)), owner);
+        Files.writeString(optionFile(node), """
+                [mariadbd]
+                bind-address = 127.0.0.1
+                skip-name-resolve
+                innodb_buffer_pool_size = 16M
+                innodb_log_file_size = 8M
+                tmpdir = %s
+                """.formatted(home(node)) + HardenedMariadb.settings(home(node)));
+    }
+
+    Path home(NodeId node) {
         return root.resolve("server-" + node);
     }
 
@@ -75,7 +81,14 @@ final class MariadbServers implements DatabaseServers {
 
     private List<String> client(NodeId node, String user, String statements) {
         return List.of(
-                "mariadb", "--no-defaults", "--socket=" + home(node) + "/socket", "--user=" + user, "-NBe", statements);
+                "mariadb",
+                "--no-defaults",
+                "--socket=" + home(node) + "/socket",
+                "--user=" + user,
+                "--password=" + (user.equals("root") ? "" : "Shop-2027"),
+                HardenedMariadb.CLIENT_OPTION,
+                "-NBe",
+                statements);
     }
 
     String must(NodeId node, String statements) throws IOException, InterruptedException {
@@ -89,6 +102,7 @@ final class MariadbServers implements DatabaseServers {
                 "--defaults-file=" + optionFile(node),
                 "--user=mysql",
                 "--datadir=" + data(node),
+                "--autocommit=1",
                 "--skip-test-db"));
     }
 
@@ -97,7 +111,7 @@ final class MariadbServers implements DatabaseServers {
     public void createTable(NodeId primary) throws IOException, InterruptedException {
         must(primary, """
                 create database shop; create table shop.t (n int primary key);
-                create user shop@localhost; grant insert on shop.* to shop@localhost""");
+                create user shop@localhost identified by 'Shop-2027'; grant insert on shop.* to shop@localhost""");
     }
 
     /** After a failure, the next insert goes to the next server. */
