@@ -6,7 +6,8 @@ from ark_mariadb.peer import Peer, Status, first_server_id
 from ark_mariadb.server import quoted
 
 SENDERS = '''select (select variable_value from information_schema.global_status where variable_name = 'RPL_SEMI_SYNC_MASTER_CLIENTS'),
-  count(if(user = {0} and command = 'Binlog Dump', 1, null)), count(if(command = 'Killed', 1, null)),
+  count(if(command = 'Killed', 1, null)),
+  coalesce(group_concat(if(user = {0} and command = 'Binlog Dump', concat(id, '@', host), null) order by id), ''),
   coalesce(group_concat(if(user <> {0} and command = 'Binlog Dump', concat(user, '@', host), null)), '')
   from information_schema.processlist; show slave hosts'''
 
@@ -22,24 +23,27 @@ class Senders:
         if not answer.ok:
             raise server.ctx.KitError('TRANSIENT', f'cannot list the replicas: {answer.error}')
         self.server = server
-        self.acknowledging, self.with_account, self.ending = map(int, answer.rows[0][:3])
+        self.acknowledging, self.ending = map(int, answer.rows[0][:2])
+        self.with_account = list(filter(None, answer.rows[0][2].split(',')))
         # Also those that the resource is no longer extended to.
         self.nodes = [node for server_id, host, *_ in answer.rows[2:] for node in {host.removeprefix('ark:'), *server.others}
                       if int(server_id) - first_server_id(node) in (0, 1)]
         self.outsiders = set(filter(None, answer.rows[0][3].split(',')))
-        if self.with_account > len(self.nodes):
+        if len(self.with_account) > len(self.nodes):
             self.outsiders.add(f'a copy of a node, as {server.peer_user}')
 
     def doubt(self, replicas: dict[str, Status]) -> str:
         """Why an acknowledged commit may be on no member; empty if it is on one. `replicas` are the members that answer and follow."""
-        server, file = self.server, f'{self.server.own}/harmless-outsiders'
+        server, file = self.server, f'{self.server.own}/harmless-senders'
         known = set(server.read(file).splitlines())
-        members = min(self.with_account, len(self.nodes))
+        members = min(len(self.with_account), len(self.nodes))
         accounted = max(0, min(members, len(replicas)) - sum(not its.acknowledges for its in replicas.values()))
         silent = max(0, members - len(replicas)) + self.ending
-        if self.acknowledging <= accounted:
-            harmless = self.outsiders
-        elif self.acknowledging <= accounted + silent:  # a session asks only once, so an earlier result still holds
+        # A session asks only at its start. So what was found while all members answered still holds.
+        tally = f"{self.acknowledging} of {','.join(self.with_account)}"
+        if self.acknowledging <= accounted or tally in known or not (self.outsiders or self.ending):
+            harmless = self.outsiders | {tally}
+        elif self.acknowledging <= accounted + silent:
             harmless = self.outsiders & known
         else:
             harmless = set()

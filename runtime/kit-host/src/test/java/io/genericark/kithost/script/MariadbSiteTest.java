@@ -50,9 +50,12 @@ class MariadbSiteTest extends MariadbReplicas {
 
         long member = Services.pid(server(B).pidFile());
         Services.freeze(member);
+        acknowledge(reporting, "OFF");
         assertThat(set.lead().acknowledgers().count())
                 .as("while a member is silent")
                 .isOne();
+        acknowledge(reporting, "ON");
+        assertThat(set.lead().acknowledgers().count()).isZero();
         Services.run("root", List.of("kill", "-CONT", Long.toString(member)));
     }
 
