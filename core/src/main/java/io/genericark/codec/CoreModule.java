@@ -29,6 +29,8 @@ import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeChange;
 import io.genericark.core.state.Reconfiguration;
 import io.genericark.core.state.TimingChange;
+import io.genericark.core.state.UnreleasedResource;
+import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -79,6 +81,7 @@ final class CoreModule extends SimpleModule {
         setMixInAnnotation(Drills.class, MayBeFinished.class);
         setMixInAnnotation(Command.SetFencing.class, MayBeNull.class);
         setMixInAnnotation(Fence.class, MayBeNull.class);
+        setMixInAnnotation(UnreleasedResource.class, MayBeNull.class);
         setMixInAnnotation(Replication.class, MayBeUnknown.class);
         setMixInAnnotation(Election.class, MayBeUnknown.class);
         setMixInAnnotation(Command.ReportReplication.class, MayBeUnknown.class);
@@ -181,6 +184,10 @@ final class CoreModule extends SimpleModule {
 
         @JsonSetter(nulls = Nulls.SET)
         Fence.@Nullable Attempt attempt();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @Nullable
+        SortedMap<String, String> startedWith();
     }
 
     /** The nullable properties of replication. */

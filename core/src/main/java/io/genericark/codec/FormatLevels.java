@@ -8,12 +8,16 @@ import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.placement.PlacementRules;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.ClusterStore;
@@ -87,12 +91,16 @@ public final class FormatLevels {
             new NewProperty(5, PlacementRules.class, "colocations", new TreeMap<>()),
             new NewProperty(5, FailoverPolicy.class, "rebootAfter", 0),
             new NewProperty(6, Reconfiguration.class, "removedStandbys", new TreeMap<>()),
+            new NewProperty(8, Policy.class, "checkAfterRemove", CheckAfterRemove.AUTO),
+            new NewProperty(8, Command.Report.class, "tracking", Tracking.UNKNOWN),
+            new NewProperty(8, LastOwner.class, "tracking", Tracking.UNKNOWN),
+            new NewProperty(8, UnreleasedResource.class, "startedWith", null),
             new NewProperty(5, ClusterStore.class, "address", null),
             new NewProperty(5, Reconfiguration.class, "store", null));
 
     /** Constants that were added to an enum. */
     static final Map<Enum<?>, Integer> CONSTANTS =
-            Map.of(Phase.UNPROTECTED, 5, UnreleasedResource.Until.OFF, 5, Action.PREPARE_MOVE, 7);
+            Map.of(Phase.UNPROTECTED, 5, UnreleasedResource.Until.OFF, 5, Action.PREPARE_MOVE, 7, Action.PROBE, 8);
 
     /**
      * A property that was added to a record.

@@ -80,6 +80,14 @@ public enum Safeguard {
     REMOVED_BEFORE_OUT,
     /** A remove that was postponed has stopped nothing, and is ordered again. */
     POSTPONED_REMOVE_IS_REPEATED,
+    /** A remove has succeeded only when the processes that it left have ended. */
+    REMAINING_PROCESSES_ARE_ENDED,
+    /** A resource has not stopped while a check that is in use finds it healthy. */
+    HEALTHY_CHECK_BLOCKS,
+    /** After a failed remove, the guard kills the resource's processes and runs its release steps. */
+    FAILED_REMOVE_IS_RELEASED,
+    /** A check that failed before a remove does not show that the remove has worked. */
+    SICK_IS_NOT_STOPPED,
     /** A voter that has lost its disk has no vote until it was removed and has the log again. Enforced by the node, not by the core. */
     LOST_DISK_DOES_NOT_VOTE,
     /** A resource that a node could not release, and may still run, is started on no other node. */

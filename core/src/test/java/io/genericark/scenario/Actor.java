@@ -195,6 +195,7 @@ final class Actor {
                 stage.trace.event(id, "replaces the kit-host: " + e.why());
                 clock.in(50, () -> machine.kitHostDies(e.why()));
             }
+            case Effect.Stopped _ -> {}
             case Effect.ForceRemove e -> machine.force(e.tag());
             case Effect.ForgetRelease e -> machine.forget(e.tag());
             case Effect.TakeIncarnation e -> {

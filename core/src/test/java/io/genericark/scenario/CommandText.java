@@ -18,6 +18,7 @@ import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.KitMismatch;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Monitoring;
@@ -52,7 +53,8 @@ final class CommandText {
             "kitMismatch",
             "release",
             "unanswered",
-            "deepCheck");
+            "deepCheck",
+            "checkAfterRemove");
 
     private CommandText() {}
 
@@ -266,7 +268,8 @@ final class CommandText {
                 key.equals("kitMismatch") ? w.constant(KitMismatch.class, value) : p.kitMismatch(),
                 key.equals("release") ? w.millis(value) : p.releaseMillis(),
                 key.equals("unanswered") ? Integer.parseInt(value) : p.unansweredToAct(),
-                key.equals("deepCheck") ? w.millis(value) : p.deepCheckMillis());
+                key.equals("deepCheck") ? w.millis(value) : p.deepCheckMillis(),
+                key.equals("checkAfterRemove") ? w.constant(CheckAfterRemove.class, value) : p.checkAfterRemove());
     }
 
     /** {@code TAG CASE ... [timeout 5s] [at 5s window 10s]}. */

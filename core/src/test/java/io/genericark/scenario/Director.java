@@ -6,6 +6,8 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.health.ClusterView;
+import io.genericark.core.health.LocalKnowledge;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.QuorumLoss;
 import io.genericark.core.state.NodeRole;
@@ -62,6 +64,7 @@ final class Director {
             }
             case "slow" -> stage.network.slow(w.nextMillis());
             case "kit" -> stage.kits.learn(w);
+            case "observed" -> stage.kits.observe(w);
             case "guard", "kithost", "force", "let-go" -> breakPart(verb, w);
             case "starve" -> starve(actor(w), w.nextMillis());
             case "release" -> release(w);
@@ -115,6 +118,9 @@ final class Director {
             }
             case "problems" ->
                 ClusterProblems.of(stage.log.state()).forEach(problem -> stage.trace.view("! " + problem.sentence()));
+            case "notes" ->
+                ClusterProblems.notes(ClusterView.withoutClock(stage.log.state()), LocalKnowledge.NONE)
+                        .forEach(note -> stage.trace.view("note: " + note.sentence()));
             case "end-by-hand" -> {
                 var tag = CommandText.tag(w);
                 w.expect("on");

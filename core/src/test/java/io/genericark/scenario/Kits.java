@@ -6,8 +6,11 @@ import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.ActionResult.Outcome;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Tracking;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** How the kits of a scenario behave: every action succeeds within 100 ms, unless the script says otherwise. */
@@ -37,11 +40,28 @@ final class Kits {
     }
 
     private final List<Rule> rules = new ArrayList<>();
+    private final Map<Tag, Tracking> observed = new TreeMap<>();
+
+    /** {@code observed TAG PROCESSES [steps] CHECK [ANSWER]}: what every kit-host reports from now on. */
+    void observe(Words w) {
+        observed.put(
+                CommandText.tag(w),
+                new Tracking(
+                        w.constant(Tracking.Processes.class, w.next().replace('-', '_')),
+                        w.takes("steps"),
+                        w.constant(Tracking.Check.class, w.next().replace('-', '_')),
+                        w.constant(Tracking.Answer.class, w.nextOr("not_asked"))));
+    }
+
+    ActionResult observed(Tag tag, ActionResult result) {
+        return new ActionResult(
+                result.outcome(), result.reason(), result.warning(), observed.getOrDefault(tag, Tracking.UNKNOWN));
+    }
 
     /** {@code kit TAG ACTION RESULT ["reason"] [takes 2s] [times 3] [on NODE]}. */
     void learn(Words w) {
         var tag = CommandText.tag(w);
-        var action = CommandText.action(w);
+        var action = w.takes("probe") ? Action.PROBE : CommandText.action(w);
         var word = w.next();
         var end = word.equals("hangs") ? End.HANGS : word.equals("stuck") ? End.STUCK : End.ANSWERS;
         var unended = end == End.HANGS && action == Action.QUICK_CHECK ? Outcome.UNANSWERED : Outcome.TIMED_OUT;

@@ -71,7 +71,9 @@ final class SimulatedMachine {
                 && conduct.result().outcome() != ActionResult.Outcome.POSTPONED) {
             active.add(order.tag());
         }
-        var routine = order.action() == Action.QUICK_CHECK || order.action() == Action.DEEP_CHECK;
+        var routine = order.action() == Action.QUICK_CHECK
+                || order.action() == Action.DEEP_CHECK
+                || order.action() == Action.PROBE;
         if (!routine && order.action() != Action.PREPARE_MOVE) {
             trace.event(id, order.action().word() + " " + order.tag() + with(order) + ", epoch " + order.epoch());
         }
@@ -95,11 +97,17 @@ final class SimulatedMachine {
         if ((order.action() == Action.REMOVE && ok) || result.outcome() == ActionResult.Outcome.NOT_STARTED) {
             active.remove(order.tag());
         }
-        var text = order.action().word() + " " + order.tag() + with(order) + ": " + result.outcome();
+        if (order.action() == Action.PROBE && ok) {
+            active.add(order.tag()); // whatever its remove has said
+        } else if (order.action() == Action.PROBE && result.outcome() == ActionResult.Outcome.FAILED) {
+            active.remove(order.tag());
+        }
+        var word = order.action() == Action.PROBE ? "probe" : order.action().word();
+        var text = word + " " + order.tag() + with(order) + ": " + result.outcome();
         if (order.action() != Action.PREPARE_MOVE || result.outcome() != ActionResult.Outcome.UNSUPPORTED) {
             trace.event(id, ok && result.warning().isEmpty() ? text : text + " " + result.reason() + result.warning());
         }
-        node.accept(new NodeEvent.ActionFinished(order.actionId(), result));
+        node.accept(new NodeEvent.ActionFinished(order.actionId(), kits.observed(order.tag(), result)));
     }
 
     void cancel(long actionId) {

@@ -60,7 +60,8 @@ public enum Ability {
     STANDALONE_PREFLIGHT,
     /**
      * {@link RecoveryKit#quickCheck} notices a stopped service on this node, so a {@code remove} has failed if the check stays healthy after
-     * it. Without this, the check must first prove that, before a {@code restore}. No action belongs to this.
+     * it. Without this, the check confirms a stop only if {@code remove} has failed, or if the runtime has seen no process of the resource.
+     * The policy {@code check-after-remove} overrides it. No action belongs to this.
      *
      * @since 0.4.0
      */

@@ -67,7 +67,7 @@ public interface RecoveryKit extends ExtensionPoint {
      * row lead to recovery; all but {@link Health.Drifted} can lead to a failover.
      *
      * <p>Also called immediately after a successful {@code restore}, which is complete only when this confirms it; and with a closed
-     * gate after a {@code remove} and before the first {@code restore} on a node: see {@link Ability#CHECK_AFTER_REMOVE}.
+     * gate around a {@code remove} and before the first {@code restore} on a node: see {@link Ability#CHECK_AFTER_REMOVE}.
      *
      * @param ctx the resource and the conditions of this call; its gate is not needed
      * @return the result

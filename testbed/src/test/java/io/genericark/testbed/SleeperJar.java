@@ -86,15 +86,21 @@ final class SleeperJar {
 
     /** The same with another name for its parameter. */
     static Path make(Path directory, String kit, String version, String parameter) throws IOException {
-        var className = "Sleeper";
-        var classes = Files.createDirectories(directory.resolve(kit + "-" + version));
-        var file = Files.writeString(
-                classes.resolve(className + ".java"),
-                SOURCE.replace("CLASS", className)
-                        .replace("KIT", kit)
+        return compile(
+                directory,
+                kit,
+                version,
+                SOURCE.replace("KIT", kit)
                         .replace("VERSION", version)
                         .replace("pid-file", parameter)
                         .replace("DIRECTORY", directory.toString()));
+    }
+
+    /** Makes a jar of any kit, whose source calls its class {@code CLASS}. */
+    static Path compile(Path directory, String kit, String version, String source) throws IOException {
+        var className = "Sleeper";
+        var classes = Files.createDirectories(directory.resolve(kit + "-" + version));
+        var file = Files.writeString(classes.resolve(className + ".java"), source.replace("CLASS", className));
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(
                                 null,

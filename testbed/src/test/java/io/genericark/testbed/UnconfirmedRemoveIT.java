@@ -56,7 +56,7 @@ class UnconfirmedRemoveIT {
             assertThat(node.ark("restore", "blind")).contains("said healthy before");
             assertThat(node.ark("switchover", "blind", "--to", "node-b", "--yes"))
                     .contains("blind is in service on node-b");
-            awaitAnswer(node, "status", "blind may still run on node-a");
+            awaitAnswer(node, "status", "the check of blind is not proven");
         }
     }
 }

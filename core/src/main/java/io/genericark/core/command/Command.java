@@ -25,6 +25,7 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
@@ -525,10 +526,33 @@ public sealed interface Command {
 
     // ---- reports of the owner -------------------------------------------------------------------------------------
 
-    /** @param silentMillis with a failure, how long ago the service last showed life; for the history only */
+    /**
+     * The state of a resource on its owner.
+     *
+     * @param silentMillis with a failure, how long ago the service last showed life; for the history only
+     * @param tracking of a resource in service; otherwise unknown
+     */
     record Report(
-            NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, Message note, long silentMillis)
+            NodeId node,
+            long incarnation,
+            long epoch,
+            Tag tag,
+            ResourceState state,
+            Message note,
+            long silentMillis,
+            Tracking tracking)
             implements Command {
+        public Report(
+                NodeId node,
+                long incarnation,
+                long epoch,
+                Tag tag,
+                ResourceState state,
+                Message note,
+                long silentMillis) {
+            this(node, incarnation, epoch, tag, state, note, silentMillis, Tracking.UNKNOWN);
+        }
+
         public Report(NodeId node, long incarnation, long epoch, Tag tag, ResourceState state, String note) {
             this(node, incarnation, epoch, tag, state, Message.of(note), 0);
         }

@@ -48,6 +48,7 @@ public final class ClusterProblems {
     public static List<Problem> notes(ClusterView view, LocalKnowledge local) {
         return Stream.of(
                         ServiceProblems.notes(view.state()),
+                        TrackingProblems.notes(view.state()),
                         new ClusterProblems(view, local).machines(),
                         HealthProblems.of(view),
                         DrillProblems.notes(view.state()))
@@ -64,6 +65,7 @@ public final class ClusterProblems {
                 .filter(each -> each.severity() != Severity.INFO)
                 .forEach(found::add);
         found.addAll(ServiceProblems.of(view, local.notes()));
+        TrackingProblems.of(state).forEach(found::add);
         found.addAll(StandbyProblems.of(state));
         state.data().keySet().forEach(this::data);
         found.addAll(ReplicationProblems.of(state));

@@ -1,13 +1,20 @@
 package io.genericark.core.node;
 
+import io.genericark.core.resource.Tracking;
+
 /**
  * How an action ended.
  *
  * @param reason one sentence; empty when the action succeeded
  * @param warning what the operator should know although the resource is in service
+ * @param tracking what the kit-host has observed about the resource by the end of the action
  */
-public record ActionResult(Outcome outcome, String reason, String warning) {
+public record ActionResult(Outcome outcome, String reason, String warning, Tracking tracking) {
     public static final ActionResult OK = new ActionResult(Outcome.OK, "", "");
+
+    public ActionResult(Outcome outcome, String reason, String warning) {
+        this(outcome, reason, warning, Tracking.UNKNOWN);
+    }
 
     public static ActionResult of(Outcome outcome, String reason) {
         return new ActionResult(outcome, reason, "");

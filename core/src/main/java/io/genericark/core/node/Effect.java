@@ -55,7 +55,13 @@ public sealed interface Effect {
     /** The kit-host does not answer; end it. {@link NodeEvent.KitHostDied} follows. */
     public record ReplaceKitHost(String why) implements Effect {}
 
-    /** {@code remove} failed: kill what the resource left and run its release steps. */
+    /** The resource has stopped: the kit-host discards its release steps and the copy of its kit, before any later action. */
+    public record Stopped(Tag tag) implements Effect {}
+
+    /**
+     * {@code remove} failed: kill what the resource left and run its release steps. Answer with {@link NodeEvent.ForceRemoveFinished}, whose
+     * outcome is UNKNOWN if there were neither processes nor steps.
+     */
     public record ForceRemove(Tag tag, String why) implements Effect {}
 
     /**

@@ -3,6 +3,7 @@ package io.genericark.core.node;
 import io.genericark.core.Message;
 import io.genericark.core.MessageCode;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param streak the quickChecks since the last healthy one
  * @param attempts restores with an unknown outcome, and recoveries, since the resource was last stable
  * @param excusedNanos since when timeouts have not counted because the node stalled; {@link #NEVER} after a healthy check
+ * @param tracking as of the kit-host's last answer
  */
 public record LocalResource(
         LocalState state,
@@ -24,12 +26,13 @@ public record LocalResource(
         CheckStreak streak,
         int attempts,
         LastDeepCheck deep,
-        long excusedNanos) {
+        long excusedNanos,
+        Tracking tracking) {
     /** Never checked, or not checked again. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    public static final LocalResource OUT =
-            new LocalResource(new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE, NEVER);
+    public static final LocalResource OUT = new LocalResource(
+            new LocalState.Out(""), null, Lease.NONE, CheckStreak.NONE, 0, LastDeepCheck.NONE, NEVER, Tracking.UNKNOWN);
 
     public static LocalResource out(String reason) {
         return OUT.with(new LocalState.Out(reason));
@@ -92,13 +95,13 @@ public record LocalResource(
             case LocalState.Recovered recovered -> recovered.nextCheckNanos();
             case LocalState.Silent silent -> silent.nextCheckNanos();
             case LocalState.Blocked blocked -> blocked.nextRemoveNanos();
+            case LocalState.Stopping stop -> stop.isReleasing() ? NEVER : stop.nextProbeNanos();
             case LocalState.Out _,
                     LocalState.Unsure _,
                     LocalState.Adopted _,
                     LocalState.NotIn _,
                     LocalState.Failed _,
-                    LocalState.NotStarted _,
-                    LocalState.Forced _ -> NEVER;
+                    LocalState.NotStarted _ -> NEVER;
         };
     }
 
@@ -123,7 +126,7 @@ public record LocalResource(
     }
 
     private LocalResource with(@Nullable Running next) {
-        return new LocalResource(state, next, checkedNanos, streak, attempts, deep, excusedNanos);
+        return new LocalResource(state, next, checkedNanos, streak, attempts, deep, excusedNanos, tracking);
     }
 
     /** In another state, with no action running. */
@@ -133,11 +136,18 @@ public record LocalResource(
 
     /** In another state after a check that was not healthy. */
     public LocalResource with(LocalState next, CheckStreak checks) {
-        return new LocalResource(next, null, checkedNanos, checks, attempts, deep, excusedNanos);
+        return new LocalResource(next, null, checkedNanos, checks, attempts, deep, excusedNanos, tracking);
     }
 
     public LocalResource with(LastDeepCheck next) {
-        return new LocalResource(state, running, checkedNanos, streak, attempts, next, excusedNanos);
+        return new LocalResource(state, running, checkedNanos, streak, attempts, next, excusedNanos, tracking);
+    }
+
+    /** A result that does not come from the kit-host has no observations, and the earlier ones stay. */
+    public LocalResource observed(Tracking next) {
+        return next.isKnown()
+                ? new LocalResource(state, running, checkedNanos, streak, attempts, deep, excusedNanos, next)
+                : this;
     }
 
     public LocalResource in(long now, long nextCheck, String warning) {
@@ -148,7 +158,14 @@ public record LocalResource(
             long now, long nextCheck, Message warning, LocalState.@Nullable Drift drift, CheckStreak checks) {
         var since = state instanceof LocalState.In in ? in.sinceNanos() : now;
         return new LocalResource(
-                new LocalState.In(since, nextCheck, warning, drift), null, now, checks, attempts, deep, excusedNanos);
+                new LocalState.In(since, nextCheck, warning, drift),
+                null,
+                now,
+                checks,
+                attempts,
+                deep,
+                excusedNanos,
+                tracking);
     }
 
     private LocalState.@Nullable Drift drift() {
@@ -175,7 +192,7 @@ public record LocalResource(
     public LocalResource withCheckDue(long now) {
         if (state instanceof LocalState.In in && in.nextCheckNanos() != NEVER && streak.equals(CheckStreak.NONE)) {
             var due = new LocalState.In(in.sinceNanos(), now, in.warning(), in.drift());
-            return new LocalResource(due, running, now, streak, attempts, deep, excusedNanos);
+            return new LocalResource(due, running, now, streak, attempts, deep, excusedNanos, tracking);
         }
         return this;
     }
@@ -188,7 +205,7 @@ public record LocalResource(
 
     /** In service as before; the pending recover was started. */
     public LocalResource repairing(LocalState.In in) {
-        return new LocalResource(in.repairing(), running, checkedNanos, streak, attempts, deep, excusedNanos);
+        return new LocalResource(in.repairing(), running, checkedNanos, streak, attempts, deep, excusedNanos, tracking);
     }
 
     /** In service with the same drift as before a recover. */
@@ -240,10 +257,10 @@ public record LocalResource(
     }
 
     public LocalResource withAttempts(int next) {
-        return new LocalResource(state, running, checkedNanos, streak, next, deep, excusedNanos);
+        return new LocalResource(state, running, checkedNanos, streak, next, deep, excusedNanos, tracking);
     }
 
     public LocalResource excusedSince(long nanos) {
-        return new LocalResource(state, running, checkedNanos, streak, attempts, deep, nanos);
+        return new LocalResource(state, running, checkedNanos, streak, attempts, deep, nanos, tracking);
     }
 }

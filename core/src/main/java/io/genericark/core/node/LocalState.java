@@ -105,8 +105,55 @@ public sealed interface LocalState {
     /** An action failed, and nothing of the resource runs here: there is nothing to remove. */
     public record NotStarted(Action action, String reason) implements LocalState {}
 
-    /** Its remove failed; the guard removes it by force. */
-    public record Forced(String reason) implements LocalState {}
+    /**
+     * It is being taken out of service; see {@code StopRule}.
+     *
+     * @param sinceNanos when its remove or its release ended
+     * @param untilNanos until when a probe that does not find it stopped is repeated
+     * @param before its state when this attempt began
+     * @param reason why this attempt or the last one has failed; empty if none has
+     * @param warning of the remove
+     */
+    public record Stopping(
+            StopProgress progress,
+            long sinceNanos,
+            long nextProbeNanos,
+            long untilNanos,
+            LocalState before,
+            String reason,
+            String warning)
+            implements LocalState {
+        public Stopping with(StopProgress next) {
+            return new Stopping(next, sinceNanos, nextProbeNanos, untilNanos, before, reason, warning);
+        }
+
+        /** With its first probe due now. */
+        public Stopping probing(long now, long until) {
+            return new Stopping(progress, now, now, until, before, reason, warning);
+        }
+
+        public Stopping probingAt(long nanos) {
+            return new Stopping(progress, sinceNanos, nanos, untilNanos, before, reason, warning);
+        }
+
+        public Stopping because(String why) {
+            return new Stopping(progress, sinceNanos, nextProbeNanos, untilNanos, before, why, warning);
+        }
+
+        public Stopping warning(String text) {
+            return new Stopping(progress, sinceNanos, nextProbeNanos, untilNanos, before, reason, text);
+        }
+
+        /** Whether the guard has yet to answer. */
+        public boolean isReleasing() {
+            return progress.release() == StopProgress.Release.RUNNING;
+        }
+
+        /** Whether something shows that its kit has not stopped it. */
+        public boolean hasFailed() {
+            return !reason.isEmpty() || progress.after() == StopProgress.Probe.HEALTHY;
+        }
+    }
 
     /** It could not be stopped, or it is unknown whether it has ended. */
     record Blocked(long nextRemoveNanos, String reason) implements LocalState {}
@@ -132,7 +179,7 @@ public sealed interface LocalState {
             case In _ -> "IN";
             case Failed _ -> "FAILED";
             case NotStarted _ -> "NOT_STARTED";
-            case Forced _ -> "FORCED";
+            case Stopping stop -> stop.reason().isEmpty() ? "UNSURE" : "FORCED";
             case Blocked _ -> "BLOCKED";
         };
     }

@@ -8,7 +8,9 @@ public enum Action {
     RECOVER("recover"),
     DEEP_CHECK("deepCheck"),
     /** Runs next to the other actions, and says nothing about the state of the resource. */
-    PREPARE_MOVE("prepareMove");
+    PREPARE_MOVE("prepareMove"),
+    /** A quickCheck that may change nothing, of a resource that is being stopped. */
+    PROBE("quickCheck");
 
     private final String word;
 

@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
  * @param releaseMillis from the end of a lease until nothing of the resource acts any more; 0 for the cluster's release time
  * @param unansweredToAct how many quickChecks in a row the service must leave unanswered before the node reacts; 0 for never
  * @param deepCheckMillis from one deepCheck to the next; 0 for none
+ * @param checkAfterRemove overrides what the kit declares
  */
 public record Policy(
         long checkIntervalMillis,
@@ -26,7 +27,8 @@ public record Policy(
         KitMismatch kitMismatch,
         long releaseMillis,
         int unansweredToAct,
-        long deepCheckMillis) {
+        long deepCheckMillis,
+        CheckAfterRemove checkAfterRemove) {
     /** A longer time is as good as never, and would not fit into the nanoseconds of a clock. */
     public static final long LONGEST_MILLIS = 366 * 86_400_000L;
 
@@ -61,7 +63,8 @@ public record Policy(
                 KitMismatch.AVOID,
                 0,
                 UNANSWERED_TO_ACT,
-                0);
+                0,
+                CheckAfterRemove.AUTO);
     }
 
     public Policy withCheckIntervalMillis(long next) {
@@ -112,6 +115,10 @@ public record Policy(
         return copy(draft -> draft.deepCheckMillis = next);
     }
 
+    public Policy with(CheckAfterRemove next) {
+        return copy(draft -> draft.checkAfterRemove = next);
+    }
+
     private Policy copy(Consumer<Draft> change) {
         var draft = new Draft(this);
         change.accept(draft);
@@ -127,7 +134,8 @@ public record Policy(
                 draft.kitMismatch,
                 draft.releaseMillis,
                 draft.unansweredToAct,
-                draft.deepCheckMillis);
+                draft.deepCheckMillis,
+                draft.checkAfterRemove);
     }
 
     /** The components of a policy while one of them is replaced. */
@@ -144,6 +152,7 @@ public record Policy(
         long releaseMillis;
         int unansweredToAct;
         long deepCheckMillis;
+        CheckAfterRemove checkAfterRemove;
 
         Draft(Policy from) {
             checkIntervalMillis = from.checkIntervalMillis;
@@ -158,6 +167,7 @@ public record Policy(
             releaseMillis = from.releaseMillis;
             unansweredToAct = from.unansweredToAct;
             deepCheckMillis = from.deepCheckMillis;
+            checkAfterRemove = from.checkAfterRemove;
         }
     }
 
@@ -186,7 +196,7 @@ public record Policy(
                 switch (action) {
                     case RESTORE, DEEP_CHECK, PREPARE_MOVE -> restoreTimeoutMillis;
                     case REMOVE -> removeTimeoutMillis;
-                    case QUICK_CHECK -> checkTimeoutMillis;
+                    case QUICK_CHECK, PROBE -> checkTimeoutMillis;
                     case RECOVER -> recoverTimeoutMillis;
                 });
     }

@@ -49,7 +49,16 @@ public final class Candidates {
 
     /** Whether another node than its owner can take the hierarchy, and it has not failed there. */
     public static boolean isAnotherLeft(ClusterState state, Hierarchy hierarchy) {
-        var placement = state.placementOf(hierarchy.key());
+        return isAnotherLeft(state, hierarchy, state.placementOf(hierarchy.key()));
+    }
+
+    /** Whether another node than its owner could take the hierarchy if its failures were cleared. */
+    public static boolean hasAnother(ClusterState state, Hierarchy hierarchy) {
+        return isAnotherLeft(
+                state, hierarchy, state.placementOf(hierarchy.key()).forgetting());
+    }
+
+    private static boolean isAnotherLeft(ClusterState state, Hierarchy hierarchy, Placement placement) {
         var owner = placement.owner();
         return best(state, hierarchy, owner == null ? placement : placement.failedOn(owner, Message.of("")))
                 .isPresent();

@@ -4,15 +4,17 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.Feature;
 
-/** Remembers where each resource was last in service, so that its kit can be told. No decision of the cluster depends on it. */
+/** Remembers where each resource was last in service, and what that node has observed. No placement depends on it. */
 final class LastOwners {
 
     private LastOwners() {}
 
-    static void inService(ClusterTransaction tx, Tag tag, NodeId node) {
-        var now = new LastOwner(node, LastOwner.Ending.NOT_YET, 0);
+    static void inService(ClusterTransaction tx, Tag tag, NodeId node, Tracking reported) {
+        var tracking = reported.isKnown() ? reported : tx.state().trackingOf(tag);
+        var now = new LastOwner(node, LastOwner.Ending.NOT_YET, 0, tracking);
         if (tx.has(Feature.LAST_OWNERS) && !now.equals(tx.lastOwners.get(tag))) {
             tx.lastOwners = tx.lastOwners.with(tag, now);
         }
@@ -30,7 +32,7 @@ final class LastOwners {
                 var isStillWanted =
                         ResourceCommands.known(tx, tag).wanted() && last.node().equals(node);
                 var how = isStillWanted ? ending : LastOwner.Ending.STOPPED;
-                tx.lastOwners = tx.lastOwners.with(tag, new LastOwner(last.node(), how, tx.atMillis));
+                tx.lastOwners = tx.lastOwners.with(tag, new LastOwner(last.node(), how, tx.atMillis, last.tracking()));
             }
         }
     }

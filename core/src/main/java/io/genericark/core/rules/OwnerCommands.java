@@ -34,7 +34,11 @@ public final class OwnerCommands {
         var earlier = tx.state();
         var before = earlier.statusOf(c.tag(), c.node());
         if (before.state() == c.state() && before.remark().equals(c.note())) {
-            throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
+            if (!c.tracking().isKnown() || c.tracking().equals(earlier.trackingOf(c.tag()))) {
+                throw RejectedException.stale("{} has already reported this about {}", c.node(), c.tag());
+            }
+            LastOwners.inService(tx, c.tag(), c.node(), c.tracking());
+            return;
         }
         var isStillUnknown =
                 before.verdict().isInconclusive() && CheckVerdict.of(c.note()).isInconclusive();
@@ -44,7 +48,7 @@ public final class OwnerCommands {
             say(tx, c);
         }
         if (c.state().inService()) {
-            LastOwners.inService(tx, c.tag(), c.node());
+            LastOwners.inService(tx, c.tag(), c.node(), c.tracking());
         }
         announce(tx, earlier, hierarchy, c);
     }

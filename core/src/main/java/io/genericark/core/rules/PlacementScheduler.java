@@ -80,7 +80,7 @@ public final class PlacementScheduler {
         var node = tx.nodes.get(owner);
         var why = whyGone(owner, node, placement.incarnation());
         LastOwners.ended(tx, hierarchy, owner, LastOwner.Ending.FAILED);
-        UnreleasedResources.keep(tx, hierarchy, owner, placement.release());
+        UnreleasedResources.keep(tx, hierarchy, owner, placement);
         var out = PendingReleases.await(tx, hierarchy, placement, placement.out(why, tx.atMillis));
         var target = placement.next();
         var waits = target == null

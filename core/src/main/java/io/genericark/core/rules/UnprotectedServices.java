@@ -121,7 +121,7 @@ public final class UnprotectedServices {
         }
         Membership.current(tx, c.node(), c.incarnation());
         if (tx.has(Feature.BLOCK_OUTLASTS_RESTART) && tx.keeps(Safeguard.BLOCK_OUTLASTS_RESTART)) {
-            UnreleasedResources.keep(tx, hierarchy, c.node(), placement.release());
+            UnreleasedResources.keep(tx, hierarchy, c.node(), placement);
         }
         var why = Message.of("{} has stopped it", c.node());
         var out = placement.out(why, tx.atMillis);

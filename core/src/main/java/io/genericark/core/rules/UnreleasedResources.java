@@ -5,10 +5,11 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.placement.ReleaseProgress;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.UnreleasedResource;
 import java.util.SortedMap;
@@ -63,17 +64,21 @@ public final class UnreleasedResources {
     }
 
     /** Remembers what an owner could not remove before it was gone. */
-    static void keep(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, ReleaseProgress release) {
+    static void keep(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Placement placement) {
         var node = tx.nodes.get(owner);
         if (node == null || tx.surelyOff.contains(owner)) {
             return;
         }
         var more = new TreeMap<>(node.leftovers());
+        var release = placement.release();
         release.blocked().forEach((tag, why) -> {
             if (hierarchy.members().contains(tag)
                     && !release.confirmed().contains(tag)
                     && tx.keeps(Safeguard.LEFT_RUNS_NOWHERE_ELSE)) {
-                more.putIfAbsent(tag, new UnreleasedResource(why, UnreleasedResource.Until.CONFIRMED));
+                var parameters = tx.has(Feature.LEFTOVERS_KEEP_PARAMETERS)
+                        ? placement.parametersOn(owner, ResourceCommands.known(tx, tag))
+                        : null;
+                more.putIfAbsent(tag, new UnreleasedResource(why, UnreleasedResource.Until.CONFIRMED, parameters));
             }
         });
         tx.node(node.leaving(more));
@@ -90,6 +95,11 @@ public final class UnreleasedResources {
             if (leftover != null && leftover.until() == UnreleasedResource.Until.CONFIRMED) {
                 left.remove(tag);
                 tx.placement(hierarchy, p -> p.with(p.release().blocked(tag, leftover.why())));
+                var startedWith = leftover.startedWith();
+                if (startedWith != null) {
+                    var configured = ResourceCommands.known(tx, tag).parametersOn(owner);
+                    tx.placement(hierarchy, p -> p.running(tag, startedWith, configured));
+                }
             }
         }
         tx.node(tx.node(owner).leaving(left));

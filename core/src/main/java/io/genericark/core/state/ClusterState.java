@@ -18,6 +18,7 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Preflights;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceStatus;
+import io.genericark.core.resource.Tracking;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -233,6 +234,12 @@ public record ClusterState(
     /** What guards and kits may use. While a change of timing is not confirmed, this is less than {@link #timing}. */
     public Timing allowedTiming() {
         return reconfiguration.allowed(timing);
+    }
+
+    /** What the node on which the resource was last in service has observed about it. */
+    public Tracking trackingOf(Tag tag) {
+        var last = lastOwners.get(tag);
+        return last == null ? Tracking.UNKNOWN : last.tracking();
     }
 
     /** The placement of the hierarchy that the resource belongs to. */

@@ -98,6 +98,12 @@ public enum Feature {
 
     // 0.5.0
 
+    /** An owner reports how it would stop each resource. */
+    TRACKING(8),
+
+    /** What a lost owner could not remove keeps the parameters that it was restored with. */
+    LEFTOVERS_KEEP_PARAMETERS(8),
+
     /** A pushed kit may have 160 KiB instead of 128. */
     LARGER_KITS(8),
     ;

@@ -3,6 +3,10 @@ package io.genericark.core.state;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A resource that a node could not release, so that it may still run there. Until that is resolved, no other node starts
@@ -10,8 +14,18 @@ import io.genericark.core.Tag;
  *
  * @param why what the node found
  * @param until what resolves it
+ * @param startedWith the parameters that it was restored with, if only its kit can remove it; otherwise null
  */
-public record UnreleasedResource(String why, Until until) {
+public record UnreleasedResource(
+        String why, Until until, @Nullable SortedMap<String, String> startedWith) {
+    public UnreleasedResource {
+        startedWith = startedWith == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(startedWith));
+    }
+
+    public UnreleasedResource(String why, Until until) {
+        this(why, until, null);
+    }
+
     /**
      * <pre>
      * RELEASED   --an operator confirms-->  NOTICED   --the node joins again without it-->  gone

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +60,26 @@ public final class ProcessTable {
     /** One process; empty if it is not running. */
     public static Optional<Entry> read(long pid) {
         return Processes.CURRENT.read(pid);
+    }
+
+    /** The names under which a process has opened its standard output and error for writing; none where that is not known. */
+    public static List<Path> outputFiles(long pid) {
+        List<Path> files = new ArrayList<>();
+        for (String descriptor : Platform.isWindows() ? List.<String>of() : List.of("1", "2")) {
+            Path link = PROC.resolve(Long.toString(pid), "fd", descriptor);
+            try {
+                Path name = Files.readSymbolicLink(link);
+                if (name.isAbsolute()
+                        && Files.getPosixFilePermissions(link, LinkOption.NOFOLLOW_LINKS)
+                                .contains(PosixFilePermission.OWNER_WRITE)
+                        && Files.isSameFile(link, name)) {
+                    files.add(name);
+                }
+            } catch (IOException endedOrClosed) {
+                continue;
+            }
+        }
+        return files;
     }
 
     public static Optional<Entry> readFromProc(long pid) {

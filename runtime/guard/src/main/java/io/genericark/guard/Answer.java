@@ -29,6 +29,9 @@ sealed interface Answer {
     /** A forced removal has ended. */
     record Removed(String tag, ReleaseOutcome outcome) implements Answer {}
 
+    /** A resource that it was to remove had neither processes nor release steps. */
+    record NothingFound(String tag) implements Answer {}
+
     /** Was scheduled this much later than its timer. */
     record Late(long millis) implements Answer {}
 

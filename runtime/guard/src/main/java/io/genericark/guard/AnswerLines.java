@@ -35,6 +35,7 @@ final class AnswerLines {
             case LeftRunning() -> "left-running";
             case Removed(String tag, ReleaseOutcome outcome) ->
                 "removed " + LineEscape.of(tag) + " " + words(outcome, "failed");
+            case Answer.NothingFound(String tag) -> "nothing-found " + LineEscape.of(tag);
             case Late(long millis) -> "late " + millis;
             case Notice(String what, String why, String next) ->
                 "notice " + LineEscape.of(what) + " " + LineEscape.of(why) + " " + LineEscape.of(next);
@@ -68,6 +69,7 @@ final class AnswerLines {
                 int first = at(rest, rest.indexOf(' '));
                 yield new Removed(LineEscape.text(rest.substring(0, first)), outcome(rest.substring(first + 1)));
             }
+            case "nothing-found" -> new Answer.NothingFound(LineEscape.text(rest));
             case "late" -> new Late(Long.parseLong(rest));
             case "notice" -> notice(rest);
             case "held" -> new Held(rest);

@@ -133,7 +133,7 @@ public final class Guard implements AutoCloseable {
         order(new Order.ForgetTag(tag));
     }
 
-    /** Kills one resource's processes and runs its release steps; {@link GuardListener#onRemoved} follows. */
+    /** Kills one resource's processes and runs its release steps; {@link GuardListener#onRemoved} or {@code onNothingFound} follows. */
     public void removeTag(String tag) {
         order(new Order.RemoveTag(tag));
     }
@@ -254,6 +254,7 @@ public final class Guard implements AutoCloseable {
                 listener.onLeftRunning();
             }
             case Answer.Removed(String tag, ReleaseOutcome outcome) -> listener.onRemoved(tag, outcome);
+            case Answer.NothingFound(String tag) -> listener.onNothingFound(tag);
             case Answer.Late(long millis) -> listener.onLate(millis);
             case Answer.Notice(String what, String why, String next) -> listener.onNotice(what, why, next);
             case Answer.Held(String what) -> {

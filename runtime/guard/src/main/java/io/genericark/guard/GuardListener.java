@@ -26,6 +26,9 @@ public interface GuardListener {
     /** The answer to {@link Guard#removeTag} and {@link Guard#forgetTag}. */
     void onRemoved(String tag, ReleaseOutcome outcome);
 
+    /** The answer to {@link Guard#removeTag} for a resource that had neither processes nor release steps. */
+    void onNothingFound(String tag);
+
     /** The guard woke this much late, which uses up release time. */
     void onLate(long millis);
 

@@ -273,18 +273,13 @@ final class GuardLoop {
     private void removeBeside(HeldResources now, String tag) {
         Thread.ofPlatform().daemon().name("remove " + tag).start(() -> {
             Release.Result result = one(now, tag);
-            around.answers().accept(new Answer.Removed(tag, removed(tag, result)));
+            boolean foundNothing = result.left().isEmpty() && result.took().isEmpty();
+            around.answers()
+                    .accept(
+                            foundNothing
+                                    ? new Answer.NothingFound(tag)
+                                    : new Answer.Removed(tag, ReleaseOutcome.of(result.left())));
         });
-    }
-
-    /**
-     * The kit has already failed to remove it: if nothing was found to end, something that cannot be found may still be
-     * running.
-     */
-    private static ReleaseOutcome removed(String tag, Release.Result result) {
-        boolean foundNothing = result.left().isEmpty() && result.took().isEmpty();
-        return ReleaseOutcome.of(
-                foundNothing ? List.of(new FailedRelease(tag, "nothing of it was found to end")) : result.left());
     }
 
     private void forgetBeside(String tag) {

@@ -50,6 +50,17 @@ public final class ReleaseFiles {
         }
     }
 
+    /** Whether a release would run steps of this resource. A damaged file counts, because the guard writes it again. */
+    public boolean hasSteps(String tag) throws IOException {
+        Path file = directory.resolve(fileName(tag));
+        if (!Files.exists(file)) {
+            return false;
+        }
+        byte[] content = Files.readAllBytes(file);
+        return isDamaged(fileName(tag), content)
+                || !StepsFormat.read(content).commands().isEmpty();
+    }
+
     /** Discards the steps of a resource that is out of service. Repeatable. */
     public void remove(String tag) throws IOException {
         if (Files.exists(directory.resolve(fileName(tag)))) {

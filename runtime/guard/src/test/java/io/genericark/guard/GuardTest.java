@@ -265,7 +265,7 @@ class GuardTest {
         }
         assertThat(ran).exists();
         guard.removeTag("vip");
-        assertThat(next(news.removed)).contains("vip", "nothing of it was found to end");
+        assertThat(next(news.removed)).contains("vip", "had nothing to end");
     }
 
     @Test

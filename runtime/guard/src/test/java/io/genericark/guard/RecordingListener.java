@@ -44,6 +44,11 @@ final class RecordingListener implements GuardListener {
     }
 
     @Override
+    public void onNothingFound(String tag) {
+        removed.add(tag + " had nothing to end");
+    }
+
+    @Override
     public void onLate(long millis) {
         // Depends on the machine; nothing is asserted about it.
     }

@@ -147,6 +147,11 @@ public final class KitHostClient implements KitHost {
         send(new ToHost.WhenOrphaned(command));
     }
 
+    /** See {@link ToHost.Stopped}. */
+    public void stopped(String tag) {
+        send(new ToHost.Stopped(tag));
+    }
+
     @Override
     public void prepare(SortedSet<String> kits) {
         send(new ToHost.Prepare(kits));

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.api.FreePort;
 import io.genericark.api.Ownership;
 import io.genericark.api.Ownership.Cause;
-import io.genericark.api.Preflight;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Observation.Answer;
+import io.genericark.kitclient.protocol.Observation.Check;
+import io.genericark.kitclient.protocol.Observation.Processes;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.Python;
 import io.genericark.kitclient.protocol.RefusedFile;
@@ -31,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** No first attempt is silently wrong when its stop fails, its start fails, or its service dies. The service is no child of the kit. */
 @Tag("ci")
@@ -45,8 +47,8 @@ class FirstAttemptsTest {
             [ ! -e "$1-fails" ] || { echo "cannot $1 the shop" >&2; exit 1; }
             case "$1" in
               start) [ ! -e running ] && touch running ;;
-              stop) if [ -e stops-late ]; then mv stops-late stopping; else rm running; fi ;;
-              status) if [ -e stopping ]; then rm stopping running; else [ -e running ] || exit 3; fi ;;
+              stop) rm running ;;
+              status) [ -e running ] || exit 3 ;;
             esac
             """;
     private static final String CARELESS = """
@@ -56,12 +58,8 @@ class FirstAttemptsTest {
             export const quickCheck = (ctx) => ctx.exec(['SHOPCTL', 'status']).ok;
             """;
 
-    /** A remove whose service does not stop takes all of its time. */
-    private static final long FAILING_REMOVE_MILLIS = 6_000;
-
     private static final Map<String, String> OTHERS = Map.of(
             "failover.js", CARELESS.formatted(""),
-            "late.js", CARELESS.formatted(""),
             "declared.js", CARELESS.formatted("checkAfterRemove: true"),
             "exempt.js", CARELESS.formatted("checkAfterRemove: false"),
             "remote.js", CARELESS.formatted("remote: true"),
@@ -69,7 +67,7 @@ class FirstAttemptsTest {
             "route.js", CARELESS.formatted("") + "const move = ['aws', 'ec2', 'replace-route'];",
             "shared.js", CARELESS.formatted("") + "const options = { shared: true };",
             "pid.js",
-                    "export const restore = (ctx) => ctx.spawn(['sleep', '600']);\nexport const remove = (ctx) => ctx.removeFile('SHOPCTL.pid');",
+                    "export const restore = (ctx) => ctx.spawn(['sleep', '1']);\nexport const remove = (ctx) => ctx.removeFile('SHOPCTL.pid');",
             "unchecked.js", "export const restore = () => false;\nexport const remove = (ctx) => ctx.exec(['false']);");
 
     private Path directory;
@@ -91,15 +89,6 @@ class FirstAttemptsTest {
                 "export const restore = () => false, remove = () => {}, quickCheck = () => true;"));
         install(new Attempt(
                 "no-recover", Verdict.WORKS, "", "#!/bin/sh\ncase $1 in restore|remove|quickCheck) true ;; esac\n"));
-        install(new Attempt("hanging.js", Verdict.WORKS, "", """
-                export const kit = { checkAfterRemove: true };
-                export const restore = () => {}, remove = () => {};
-                export function quickCheck(ctx) {
-                  if (ctx.state.get('asked')) return { health: 'unanswered', reason: 'it hangs' };
-                  ctx.state.set('asked', true);
-                  return true;
-                }
-                """));
         host = new HostUnderTest(directory, directory.resolve("scripts"), Python.GRAALPY);
         host.ready();
         await().atMost(Duration.ofMinutes(10))
@@ -149,7 +138,7 @@ class FirstAttemptsTest {
 
     private FromHost.Finished removeWithFailingStop(String kit) throws IOException {
         Path fault = Files.createFile(shop(kit).resolve("stop-fails"));
-        var finished = run(kit, KitAction.REMOVE, Cause.START, FAILING_REMOVE_MILLIS);
+        var finished = run(kit, KitAction.REMOVE);
         Files.delete(fault);
         return finished;
     }
@@ -157,7 +146,6 @@ class FirstAttemptsTest {
     private static void assertQuiet(FromHost.Finished finished, Outcome outcome) {
         assertThat(finished.outcome()).as(finished.reason()).isEqualTo(outcome);
         assertThat(finished.warning()).isEmpty();
-        assertThat(finished.findings()).isEmpty();
     }
 
     private static List<Attempt> with(Verdict verdict) {
@@ -194,7 +182,13 @@ class FirstAttemptsTest {
 
         assertQuiet(run(kit, KitAction.RESTORE), Outcome.OK);
         assertQuiet(run(kit, KitAction.QUICK_CHECK), Outcome.HEALTHY);
-        assertThat(removeWithFailingStop(kit).outcome()).isIn(Outcome.BROKEN, Outcome.TIMED_OUT);
+        // if the remove hides its failure, the node finds that out by the check
+        var seen = removeWithFailingStop(kit).observation().orElseThrow();
+        assertThat(seen.processes()).isEqualTo(Processes.NONE);
+        assertThat(seen.check()).isIn(Check.UNDECLARED, Check.PROMISED);
+        assertThat(seen.whenStopped()).isEqualTo(Answer.FAILED);
+        assertThat(seen.hasReleaseSteps()).isEqualTo(seen.check() == Check.PROMISED);
+        assertQuiet(run(kit, KitAction.QUICK_CHECK), Outcome.HEALTHY);
         assertQuiet(run(kit, KitAction.REMOVE), Outcome.OK);
 
         assertQuiet(run(kit, KitAction.RESTORE), Outcome.OK);
@@ -214,7 +208,7 @@ class FirstAttemptsTest {
 
         assertThat(restored.outcome()).isEqualTo(Outcome.OK);
         assertThat(restored.warning()).contains(attempt.told(), "Next: ");
-        assertThat(restored.findings()).hasSize(1);
+        assertThat(restored.observation().orElseThrow().whenStopped()).isIn(Answer.HEALTHY, Answer.UNKNOWN);
         assertThat(removeWithFailingStop(kit).outcome()).isEqualTo(Outcome.BROKEN);
     }
 
@@ -246,7 +240,7 @@ class FirstAttemptsTest {
     }
 
     @Test
-    void theCheckOverrulesAReturnedFailureWhenTheGoalIsReached() throws IOException {
+    void theCheckOverrulesAReturnedFailureOfAStartButNotOfAStop() throws IOException {
         run("return-exec", KitAction.RESTORE); // proves the check
         Files.delete(shop("return-exec").resolve("running"));
         var removed = run("return-exec", KitAction.REMOVE);
@@ -254,8 +248,9 @@ class FirstAttemptsTest {
         var restored = run("return-exec", KitAction.RESTORE);
         Files.delete(running);
 
-        assertThat(List.of(removed.outcome(), restored.outcome())).containsOnly(Outcome.OK);
-        assertThat(removed.warning()).contains("ended with exit code 1", "finds the service stopped");
+        assertThat(removed.outcome()).isEqualTo(Outcome.BROKEN);
+        assertThat(removed.reason()).contains("ended with exit code 1");
+        assertThat(restored.outcome()).isEqualTo(Outcome.OK);
         assertThat(restored.warning()).contains("finds the service running");
     }
 
@@ -272,22 +267,13 @@ class FirstAttemptsTest {
     }
 
     @Test
-    void aFailoverRunsNoCheckFirstSoItsRemoveIsOnlyDoubtedUntilTheCheckHasNoticedAStop() throws IOException {
-        assertQuiet(run("failover", KitAction.RESTORE, Cause.FAILOVER, 90_000), Outcome.OK);
-        assertThat(shop("failover").resolve("calls")).hasContent("start");
+    void aMoveRunsNoCheckFirst() {
+        for (var cause : List.of(Cause.FAILOVER, Cause.SWITCHOVER)) {
+            assertQuiet(run("failover", KitAction.RESTORE, cause, 90_000), Outcome.OK);
+            assertQuiet(run("failover", KitAction.REMOVE), Outcome.OK);
+        }
 
-        assertDoubted(removeWithFailingStop("failover"));
-
-        assertQuiet(run("failover", KitAction.REMOVE), Outcome.OK);
-        assertQuiet(run("failover", KitAction.RESTORE, Cause.FAILOVER, 90_000), Outcome.OK);
-        assertThat(removeWithFailingStop("failover").reason()).contains("still finds the service running");
-    }
-
-    private static void assertDoubted(FromHost.Finished removed) {
-        assertThat(removed.outcome()).as(removed.reason()).isEqualTo(Outcome.OK);
-        assertThat(removed.findings())
-                .extracting(Preflight.Finding::severity)
-                .containsExactly(Preflight.Severity.WARNING);
+        assertThat(shop("failover").resolve("calls")).hasContent("start\nstop\nstart\nstop");
     }
 
     @Test
@@ -300,50 +286,38 @@ class FirstAttemptsTest {
         assertThat(run("no-recover", KitAction.RECOVER).outcome()).isEqualTo(Outcome.UNSUPPORTED);
     }
 
-    @Test
-    void aCheckThatTimesOutDoesNotOutweighOneThatFoundTheServiceRunning() {
-        var removed = run("hanging", KitAction.REMOVE, Cause.START, FAILING_REMOVE_MILLIS);
-
-        assertThat(removed.outcome()).as(removed.warning()).isIn(Outcome.BROKEN, Outcome.TIMED_OUT);
-    }
-
-    @Test
-    void aDeclaredCheckNeedsNoProof() throws IOException {
-        assertQuiet(run("declared", KitAction.RESTORE), Outcome.OK);
-        assertThat(shop("declared").resolve("calls")).hasContent("start");
-
-        assertThat(removeWithFailingStop("declared").outcome()).isIn(Outcome.BROKEN, Outcome.TIMED_OUT);
-    }
-
-    @Test
-    void aServiceMayStopAfterRemoveHasReturned() throws IOException {
-        run("late", KitAction.RESTORE);
-        Files.createFile(shop("late").resolve("stops-late"));
-
-        assertQuiet(run("late", KitAction.REMOVE), Outcome.OK);
-        assertThat(shop("late").resolve("calls")).hasContent("status\nstart\nstop\nstatus\nstatus");
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = {"exempt", "remote", "address"})
-    void anExemptKitIsNotCheckedWhileItIsStopped(String kit) throws IOException {
-        assertQuiet(run(kit, KitAction.RESTORE), Outcome.OK);
-        assertQuiet(removeWithFailingStop(kit), Outcome.OK);
+    @CsvSource({
+        "declared, DECLARED_ON",
+        "exempt, DECLARED_OFF",
+        "remote, DECLARED_OFF",
+        "address, DECLARED_OFF",
+        "route, PRESUMED_OFF",
+        "shared, PRESUMED_OFF"
+    })
+    void aKitThatSettlesItsCheckIsNotCheckedBeforeItsStart(String kit, Check declared) {
+        var restored = run(kit, KitAction.RESTORE);
 
-        assertThat(shop(kit).resolve("calls")).hasContent("start\nstop");
+        assertQuiet(restored, Outcome.OK);
+        assertThat(restored.observation().orElseThrow().check()).isEqualTo(declared);
+        assertThat(shop(kit).resolve("calls")).hasContent("start");
     }
 
     @Test
-    void aKitThatMovesRoutesWithoutSayingSoIsOnlyDoubted() throws IOException {
-        run("route", KitAction.RESTORE);
+    void anEditEndsTheDoubtAboutACheckThatCouldNotTell() throws IOException {
+        String text = CARELESS.formatted("");
+        install(new Attempt("edited.js", Verdict.WORKS, "", text.replace("'status']).ok", "'status']).ok || null")));
+        host.describe("edited");
+        assertThat(run("edited", KitAction.RESTORE).observation().orElseThrow().whenStopped())
+                .isEqualTo(Answer.UNKNOWN);
 
-        assertDoubted(removeWithFailingStop("route"));
-    }
+        install(new Attempt("edited.js", Verdict.WORKS, "", text));
 
-    @Test
-    void aKitThatSharesAServerWithoutSayingSoIsOnlyDoubted() throws IOException {
-        run("shared", KitAction.RESTORE);
-
-        assertDoubted(removeWithFailingStop("shared"));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> run("edited", KitAction.QUICK_CHECK)
+                                .observation()
+                                .orElseThrow()
+                                .whenStopped()
+                        == Answer.NOT_ASKED);
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.node;
 
+import io.genericark.core.node.LocalState;
 import io.genericark.core.resource.Action;
 import io.genericark.systemd.ServiceManager;
 import io.genericark.systemd.Systemctl;
@@ -75,7 +76,7 @@ record GracefulStop(ServiceManager manager, Systemctl systemctl) {
     private static boolean isBusy(ArkNode node) {
         return node.rebootTurn().waitsFor().isPresent()
                 || node.snapshot().view().locals().values().stream()
-                        .anyMatch(local ->
-                                local.running() != null && local.running().action() == Action.REMOVE);
+                        .anyMatch(local -> local.state() instanceof LocalState.Stopping
+                                || (local.running() != null && local.running().action() == Action.REMOVE));
     }
 }

@@ -7,6 +7,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Monitoring;
 import io.genericark.core.rules.Candidates;
 import io.genericark.core.rules.DataCommands;
 import io.genericark.core.rules.FailoverLimits;
@@ -34,6 +35,8 @@ public record Impact(Kind kind, Tag service) {
         STOPS,
         /** It starts on a copy of its data that lacks writes. */
         OLD_COPY,
+        /** Its maintenance ends, and it is checked and recovered with parameters that have been replaced since its start. */
+        OLD_PARAMETERS,
         /** It stops on its node, and starts on another one. */
         MOVES,
         /** It runs, and no other node could take it over any more. */
@@ -79,6 +82,13 @@ public record Impact(Kind kind, Tag service) {
                         && DataCommands.obstacle(before, Hierarchies.of(before, tag), owner) != null)) {
             kinds.add(Kind.OLD_COPY);
         }
+        var restoredWith = after.placementOf(hierarchy.key()).restoredWith();
+        if (running.stream()
+                .anyMatch(tag -> restoredWith.containsKey(tag)
+                        && !isChecked(before, tag, owner)
+                        && isChecked(after, tag, owner))) {
+            kinds.add(Kind.OLD_PARAMETERS);
+        }
         if (running.stream()
                 .anyMatch(tag -> !owner.equals(before.placementOf(tag).owner()))) {
             kinds.add(Kind.MOVES);
@@ -96,6 +106,15 @@ public record Impact(Kind kind, Tag service) {
     private static boolean isWanted(ClusterState state, Tag tag) {
         var resource = state.resources().get(tag);
         return resource != null && resource.wanted();
+    }
+
+    private static boolean isChecked(ClusterState state, Tag tag, NodeId owner) {
+        var resource = state.resources().get(tag);
+        var node = state.nodes().get(owner);
+        return resource != null
+                && resource.monitoring() == Monitoring.ON
+                && node != null
+                && node.mode() != NodeMode.MAINTENANCE;
     }
 
     private static boolean hasNode(ClusterState state, Hierarchy hierarchy) {
@@ -143,7 +162,7 @@ public record Impact(Kind kind, Tag service) {
 
     /** True when an operator should be asked first. */
     public boolean isSevere() {
-        return endsService() || kind == Kind.OLD_COPY;
+        return endsService() || kind == Kind.OLD_COPY || kind == Kind.OLD_PARAMETERS;
     }
 
     /** What happens, and what avoids it. */
@@ -159,6 +178,12 @@ public record Impact(Kind kind, Tag service) {
                         service,
                         service);
             case OLD_COPY -> Message.of("this starts {} on a copy of its data that is not current", service);
+            case OLD_PARAMETERS ->
+                Message.of(
+                        "{} will be checked and recovered with the parameters of its last start. If you have applied the new ones by"
+                                + " hand, that starts a second copy. Next: stop it by hand, then: ark resource restart {}",
+                        service,
+                        service);
             case MOVES -> Message.of("this interrupts {}, which moves to another node", service);
             case NO_QUORUM ->
                 Message.of("this leaves {} without a failover: if any node fails, the others have no quorum", service);

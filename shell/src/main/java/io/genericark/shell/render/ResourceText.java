@@ -5,7 +5,9 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.replication.ReplicationPolicy;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.FailoverLimits;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -35,6 +37,7 @@ public final class ResourceText {
         page.parameters(snapshot, resource, known);
         page.surroundings(snapshot, resource);
         page.states(snapshot, resource);
+        page.stop(snapshot.state().trackingOf(resource.tag()), resource.policy().checkAfterRemove());
         page.policy(resource);
         page.failover(snapshot, resource);
         page.colocation(snapshot, resource);
@@ -109,6 +112,31 @@ public final class ResourceText {
             var note = status.note().isEmpty() ? "" : ", " + layout.relay(status.note());
             line(Message.of("on {}", node), status.state() + ", " + layout.say("priority {}", priority) + since + note);
         });
+    }
+
+    /** As the node on which it was last in service has observed it. */
+    private void stop(Tracking tracking, CheckAfterRemove policy) {
+        line("forced stop", forcedStop(tracking));
+        var use = tracking.probesEveryStop(policy)
+                ? Message.of("the check confirms every stop")
+                : tracking.mayProbe(policy)
+                        ? Message.of("the check confirms a stop whose remove has failed")
+                        : Message.of("the check confirms no stop");
+        line("stop check", tracking.isKnown() ? Message.of("{}: {}", word(policy), use) : policy);
+    }
+
+    private static Message forcedStop(Tracking tracking) {
+        if (!tracking.isKnown()) {
+            return Message.of("not known until it has been in service");
+        }
+        if (tracking.hasSeenProcesses() && tracking.processes() != Tracking.Processes.OUTLIVED) {
+            return tracking.hasReleaseSteps()
+                    ? Message.of("by its processes and its release steps")
+                    : Message.of("by its processes");
+        }
+        return tracking.hasReleaseSteps()
+                ? Message.of("by its release steps")
+                : Message.of("not possible: ark knows no process and no release step of it");
     }
 
     private void policy(Resource resource) {

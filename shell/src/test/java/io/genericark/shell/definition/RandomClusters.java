@@ -9,6 +9,7 @@ import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.KitMismatch;
 import io.genericark.core.resource.LocalRecovery;
@@ -196,7 +197,8 @@ public final class RandomClusters {
                         any(KitMismatch.values()),
                         random.nextInt(600_000),
                         random.nextInt(4),
-                        random.nextBoolean() ? 0 : 3_600_000);
+                        random.nextBoolean() ? 0 : 3_600_000,
+                        any(CheckAfterRemove.values()));
     }
 
     private <T> T any(T[] of) {

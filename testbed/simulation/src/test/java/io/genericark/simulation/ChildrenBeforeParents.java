@@ -80,7 +80,7 @@ final class ChildrenBeforeParents implements Invariant {
                     }
                 }
             }
-            case QUICK_CHECK, DEEP_CHECK, RECOVER, PREPARE_MOVE -> {}
+            case QUICK_CHECK, DEEP_CHECK, RECOVER, PREPARE_MOVE, PROBE -> {}
         }
     }
 

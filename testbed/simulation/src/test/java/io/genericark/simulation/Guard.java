@@ -338,8 +338,9 @@ final class Guard {
         if (dead || machine.guard != this) {
             return;
         }
-        var failed = !world.isCalm() && world.chance.happens(0.1);
-        if (failed) {
+        if (machine.trueStates.differ()) {
+            machine.deliverSoon(new NodeEvent.ForceRemoveFinished(tag, machine.trueStates.release(tag)));
+        } else if (!world.isCalm() && world.chance.happens(0.1)) {
             var outcome = world.chance.happens(0.5) ? ActionResult.Outcome.FAILED : ActionResult.Outcome.UNKNOWN;
             machine.remains.notFound(tag);
             machine.deliverSoon(new NodeEvent.ForceRemoveFinished(

@@ -50,6 +50,7 @@ final class KitHost {
             return;
         }
         running.put(order.actionId(), order);
+        world.silent.ordered(order);
         if (order.action() == Action.PREPARE_MOVE) {
             var drawn = world.moves.answer(machine, order);
             answer(order, drawn.nanos(), drawn.result());
@@ -71,6 +72,7 @@ final class KitHost {
         }
         var startsIt = order.action() == Action.RESTORE || order.action() == Action.RECOVER;
         if (startsIt && !machine.acting.has(order.tag())) {
+            machine.trueStates.started(order.tag());
             machine.acting.set(order.tag(), RunningResources.Condition.PARTLY);
         }
         var timeout = order.timeoutMillis();
@@ -113,7 +115,7 @@ final class KitHost {
         return switch (order.action()) {
             case RESTORE, REMOVE, PREPARE_MOVE -> ActionResult.OK;
             case RECOVER -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no recover") : recovered(order);
-            case QUICK_CHECK -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no quickCheck") : looked(order);
+            case QUICK_CHECK, PROBE -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no quickCheck") : looked(order);
             case DEEP_CHECK -> bare ? ActionResult.of(Outcome.UNSUPPORTED, "no deepCheck") : ActionResult.OK;
         };
     }
@@ -149,6 +151,17 @@ final class KitHost {
             machine.deliverSoon(new NodeEvent.ActionFinished(order.actionId(), planned));
             return;
         }
+        var seen = order.action() == Action.PROBE
+                ? machine.trueStates.probe(order, planned)
+                : machine.trueStates.misleads(order, planned) ? machine.trueStates.mislead(order) : act(order, planned);
+        world.trace.add(
+                world.agenda.now(),
+                machine.id,
+                () -> order.action() + " of " + order.tag() + " ended " + seen.outcome());
+        machine.deliverSoon(new NodeEvent.ActionFinished(order.actionId(), machine.trueStates.observed(order, seen)));
+    }
+
+    private ActionResult act(ActionOrder order, ActionResult planned) {
         var seen = (order.action() == Action.QUICK_CHECK || order.action() == Action.DEEP_CHECK)
                         && (planned.outcome() == Outcome.OK || planned.outcome() == Outcome.DRIFTED)
                         && !machine.acting.works(order.tag())
@@ -158,11 +171,7 @@ final class KitHost {
             world.disturbances.kit(machine);
         }
         takeEffect(order, seen);
-        world.trace.add(
-                world.agenda.now(),
-                machine.id,
-                () -> order.action().word() + " of " + order.tag() + " ended " + seen.outcome());
-        machine.deliverSoon(new NodeEvent.ActionFinished(order.actionId(), seen));
+        return seen;
     }
 
     /** A drift that cannot be repaired, and a check that cannot tell, are no reason to stop anything. */
@@ -196,7 +205,7 @@ final class KitHost {
                     machine.acting.end(order.tag());
                 }
             }
-            case QUICK_CHECK, DEEP_CHECK, PREPARE_MOVE -> {}
+            case QUICK_CHECK, DEEP_CHECK, PREPARE_MOVE, PROBE -> {}
         }
     }
 

@@ -38,6 +38,7 @@ final class Machine {
     Guard guard;
     final FormerGuard formerGuard;
     final FailedReleases remains;
+    final TrueStates trueStates;
     KitHost kitHost;
     final KitFiles kits;
     private Power power = Power.OFF;
@@ -63,6 +64,7 @@ final class Machine {
         guard = new Guard(this);
         formerGuard = new FormerGuard(this);
         remains = new FailedReleases(this);
+        trueStates = new TrueStates(this);
         kitHost = new KitHost(this);
         kits = new KitFiles(this);
     }

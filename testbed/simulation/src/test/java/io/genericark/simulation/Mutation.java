@@ -46,6 +46,13 @@ final class Mutation {
     private static final Set<Safeguard> OF_FENCING = Set.of(
             Safeguard.TAKEOVER_AFTER_FENCING, Safeguard.FENCE_ONLY_FOR_TAKEOVER, Safeguard.FENCE_ONLY_RIGHT_TARGET);
 
+    /** One for each cell of the stop rule. */
+    private static final Set<Safeguard> OF_STOPS = Set.of(
+            Safeguard.REMAINING_PROCESSES_ARE_ENDED,
+            Safeguard.HEALTHY_CHECK_BLOCKS,
+            Safeguard.FAILED_REMOVE_IS_RELEASED,
+            Safeguard.SICK_IS_NOT_STOPPED);
+
     static World world(Safeguard removed, long seed, Set<Safeguard> kept, Trace trace) {
         if (removed == Safeguard.FROZEN_IS_NOT_RELEASED) { // its seed was found among those of SimulationTest
             var world = new World(Plan.of(seed), kept, trace);
@@ -58,6 +65,7 @@ final class Mutation {
             var world = new World(plan(removed, seed), kept, trace);
             world.fencing = OF_FENCING.contains(removed) ? FencingMode.BEFORE : null;
             world.overloads.only(removed);
+            world.kitsMislead = OF_STOPS.contains(removed);
             world.loadsKitsSlowly = removed == Safeguard.POSTPONED_REMOVE_IS_REPEATED;
             if (removed == Safeguard.FENCE_ONLY_RIGHT_TARGET) {
                 WrongFencingTarget.addTo(world);
@@ -224,6 +232,11 @@ final class Mutation {
                 plan.small(3, plan.timing()).only(Map.of(KILL_NODE, 1), 3_000).troubled(300_000);
             case STALL_DOES_NOT_COUNT, STALL_EXCUSE_ENDS, KIT_HOST_BACKS_OFF, KIT_HOST_FAILURE_IS_REPORTED ->
                 plan.small(3, Timing.DEFAULT).only(Map.of(), 5_000).troubled(0);
+            case REMAINING_PROCESSES_ARE_ENDED, HEALTHY_CHECK_BLOCKS, FAILED_REMOVE_IS_RELEASED, SICK_IS_NOT_STOPPED ->
+                plan.small(3, Timing.DEFAULT)
+                        .only(Map.of(), 5_000)
+                        .busy(Operator.Habit.SWITCHOVERS, 1_000, 0)
+                        .troubled(100_000);
             case SILENT_EVERYWHERE_STAYS -> plan.small(3, Timing.DEFAULT).only(Map.of(), 2_000);
             case WILL_AFTER_RELEASE -> plan.small(3, plan.timing()).only(Map.of(KILL_NODE, 1), 3_000);
             case WILL_NAMES_INCARNATION ->

@@ -225,6 +225,7 @@ final class NodeProcess {
             case Effect.StartAction e -> machine.start(e.order());
             case Effect.CancelAction e -> machine.kitHost.cancel(e.actionId());
             case Effect.ReplaceKitHost e -> machine.kitHost.kill(e.why());
+            case Effect.Stopped _ -> {}
             case Effect.ForceRemove e -> machine.guard.forceRemove(e.tag());
             case Effect.ForgetRelease e -> machine.guard.forget(e.tag());
             case Effect.TakeIncarnation e -> machine.takeIncarnation(e.atLeast());

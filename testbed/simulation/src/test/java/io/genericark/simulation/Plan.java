@@ -85,6 +85,8 @@ record Plan(
     /** The same for upgrades. */
     static final long UPGRADES = 0x7570;
 
+    static final long TRUE_STATES = 0x74727565;
+
     /** From here up to the seeds with a store, clusters have nine nodes. */
     private static final long FIRST_SEED_OF_NINE = 900_000;
 

@@ -1,11 +1,14 @@
 package io.genericark.simulation;
 
 import io.genericark.core.Tag;
+import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.LocalState;
+import io.genericark.core.resource.Action;
+import io.genericark.core.rules.Candidates;
 import io.genericark.core.state.Hierarchies;
 import org.jspecify.annotations.Nullable;
 
-/** Under some seeds, one resource never answers a quickCheck, on any node: it must stop moving. */
+/** Under some seeds, one resource never answers a quickCheck, on any node: it must stop moving. If it has no other node, its restart cures it. */
 final class SilentResource {
     private static final double SEEDS = 0.05;
 
@@ -29,6 +32,17 @@ final class SilentResource {
         return resource != null && !resource.kit().equals(KitHost.BARE);
     }
 
+    void ordered(ActionOrder order) {
+        if (order.action() == Action.REMOVE && is(order.tag()) && !hasAnotherNode(order.tag())) {
+            none();
+        }
+    }
+
+    private boolean hasAnotherNode(Tag silent) {
+        var state = world.log.newest();
+        return Candidates.hasAnother(state, Hierarchies.of(state, silent));
+    }
+
     boolean exists() {
         return tag != null;
     }
@@ -47,7 +61,9 @@ final class SilentResource {
         }
         var local = process.view().local(other);
         var hasSettled = is(other)
-                ? local.state() instanceof LocalState.Silent silent && silent.stage() == LocalState.Silent.Stage.STAYS
+                ? local.state() instanceof LocalState.Silent silent
+                        && silent.stage() == LocalState.Silent.Stage.STAYS
+                        && hasAnotherNode(other)
                 : !local.isIn() || owner.acting.works(other); // it waits for what it needs
         return hasSettled ? null : other + " is silent or needs what is silent, and is " + local.state();
     }

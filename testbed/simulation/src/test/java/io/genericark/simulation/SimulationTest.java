@@ -122,6 +122,7 @@ class SimulationTest {
 
     private static World world(long seed, Trace trace) {
         var world = new World(Plan.of(seed), Safeguard.ALL, trace);
+        world.kitsMislead = true;
         world.firstFormatLevel = FormatUpgrade.firstLevel(seed);
         return world;
     }

@@ -37,6 +37,7 @@ final class World {
     final Chance kitChance;
     final Chance guardChance;
     final Chance releaseChance;
+    final Chance trueStateChance;
     final boolean guardsLinger;
     final Agenda agenda = new Agenda();
     final Network network;
@@ -114,6 +115,9 @@ final class World {
     /** Whether restores and removes are often postponed. */
     boolean loadsKitsSlowly;
 
+    /** Whether services have {@link TrueStates}. The seeds of most mutations were found without them. */
+    boolean kitsMislead;
+
     /** Whether planned moves have their first step. The seeds of most mutations were found without it. */
     boolean preparesMoves = true;
 
@@ -131,6 +135,7 @@ final class World {
         kitChance = new Chance(plan.seed() ^ Plan.KITS);
         guardChance = new Chance(plan.seed() ^ Plan.GUARDS);
         releaseChance = new Chance(plan.seed() ^ Plan.RELEASES);
+        trueStateChance = new Chance(plan.seed() ^ Plan.TRUE_STATES);
         guardsLinger = FormerGuard.lingers(guardChance);
         network = new Network(this);
         store = new SharedStore(this, storePlan);

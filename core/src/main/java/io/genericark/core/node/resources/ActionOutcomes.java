@@ -6,6 +6,7 @@ import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.StopProgress;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
@@ -28,11 +29,10 @@ import java.util.TreeMap;
  *   when Silent     In         as when In            Silent                Silent                Silent
  * recover           Recovered  Failed                Failed                Failed                Failed
  *   of a drift      In         In with a warning     In with a warning     In with a warning     In with a warning
- * remove            Out        Forced                Forced                Forced                Forced
  * </pre>
  *
  * The states are those of {@link LocalState}. What follows Restored is in {@link RestoredService}, what follows Recovered in
- * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows Forced in {@link ResourceRemoval}. After a quickCheck with the outcome DRIFTED the resource is In
+ * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows a remove in {@link StopRule}. After a quickCheck with the outcome DRIFTED the resource is In
  * with a warning, and a recover follows. After a restore or recover with the outcome NOT_STARTED it has failed, and no remove follows.
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
  * deadline has TIMED_OUT. An action that is POSTPONED leaves the state as it is. A timeout may be excused by {@link Stalls}.
@@ -49,7 +49,7 @@ public final class ActionOutcomes {
             }
         }
         byTag.forEach((tag, answer) -> {
-            var local = step.local(tag);
+            var local = step.local(tag).observed(answer.result().tracking());
             var running = local.running();
             var resource = step.cluster.resources().get(tag);
             if (running != null && running.actionId() == answer.actionId() && resource != null) {
@@ -65,7 +65,8 @@ public final class ActionOutcomes {
             NodeStep step, Resource resource, LocalResource local, Action action, ActionResult result) {
         return switch (action) {
             case RESTORE -> restored(step, resource, local, result);
-            case REMOVE -> ResourceRemoval.removed(step, resource, local, result);
+            case REMOVE -> StoppingService.removed(step, resource, local, result);
+            case PROBE -> StoppingService.probed(step, resource, local, result);
             case QUICK_CHECK -> checked(step, resource, local, result);
             case PREPARE_MOVE -> local;
             case DEEP_CHECK -> DeepChecks.checked(step, resource, local, result);
@@ -241,7 +242,8 @@ public final class ActionOutcomes {
             case REMOVE ->
                 again
                         ? local.attempted().with(new LocalState.Unsure(why))
-                        : ResourceRemoval.force(step, resource, local, why);
+                        : StoppingService.removeFailed(step, resource, local, why);
+            case PROBE -> StoppingService.probed(step, resource, local, StopProgress.Probe.LOST);
         };
     }
 
@@ -259,7 +261,8 @@ public final class ActionOutcomes {
             case LocalState.Unsure _, LocalState.Recovered _, LocalState.Silent _, LocalState.Blocked _ ->
                 ResourceState.ILLSTATE;
             case LocalState.In _ -> local.note().isEmpty() ? ResourceState.ISP : ResourceState.ISU;
-            case LocalState.Failed _, LocalState.NotStarted _, LocalState.Forced _ -> ResourceState.OSF;
+            case LocalState.Failed _, LocalState.NotStarted _ -> ResourceState.OSF;
+            case LocalState.Stopping stop -> stop.reason().isEmpty() ? known.state() : ResourceState.OSF;
         };
     }
 }

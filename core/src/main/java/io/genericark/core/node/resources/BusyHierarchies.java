@@ -65,7 +65,7 @@ final class BusyHierarchies {
                     LocalState.Restored _,
                     LocalState.Recovered _,
                     LocalState.NotIn _,
-                    LocalState.Forced _,
+                    LocalState.Stopping _,
                     LocalState.Blocked _ -> true;
         };
     }

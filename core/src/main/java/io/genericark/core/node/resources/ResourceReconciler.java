@@ -23,7 +23,9 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import java.util.List;
@@ -88,14 +90,17 @@ public final class ResourceReconciler {
         if (resource == null) {
             return;
         }
-        var local = step.local(tag);
         var wanted = placement.phase() == Phase.PLACED
                 && resource.wanted()
                 && !OrderlyRemoval.isDue(step)
                 && course != Course.REMOVE;
+        if (wanted && step.local(tag).state() instanceof LocalState.Stopping) {
+            step.locals.put(tag, StoppingService.callOff(step.local(tag)));
+        }
+        var local = step.local(tag);
         if (local.running() != null) {
             supervise(step, tag, local.running(), wanted && course != Course.INTERRUPT);
-        } else if (!wanted) {
+        } else if (!wanted || local.state() instanceof LocalState.Stopping) {
             ResourceRemoval.takeOut(step, resource, local, placement);
         } else if (course == Course.CONTINUE) {
             bringIn(step, resource, local, placement);
@@ -108,7 +113,10 @@ public final class ResourceReconciler {
             step.emit(new Effect.ReplaceKitHost(why));
             var result = ActionResult.of(ActionResult.Outcome.TIMED_OUT, why);
             ActionOutcomes.finished(step, List.of(new NodeEvent.ActionFinished(running.actionId(), result)));
-        } else if (!wanted && running.action() != Action.REMOVE && running.pending() == LocalResource.Pending.WORKING) {
+        } else if (!wanted
+                && running.action() != Action.REMOVE
+                && running.action() != Action.PROBE
+                && running.pending() == LocalResource.Pending.WORKING) {
             step.locals.put(tag, step.local(tag).cancelling());
             step.emit(new Effect.CancelAction(running.actionId()));
         }
@@ -155,7 +163,7 @@ public final class ResourceReconciler {
                 }
             }
             case LocalState.NotStarted failed -> giveUp(step, resource, placement, failed.action(), failed.reason());
-            case LocalState.Forced _ -> {}
+            case LocalState.Stopping _ -> {}
         }
     }
 
@@ -202,6 +210,10 @@ public final class ResourceReconciler {
 
     private static boolean isStable(NodeStep step, LocalState.In in) {
         return step.hasReached(in.sinceNanos() + STABLE_NANOS);
+    }
+
+    static Tracking tracking(NodeStep step, Tag tag, LocalResource local) {
+        return local.tracking().inheriting(step.cluster.trackingOf(tag));
     }
 
     static boolean isWatched(NodeStep step, Resource resource) {
@@ -271,10 +283,15 @@ public final class ResourceReconciler {
             var state = ActionOutcomes.visible(local, known);
             var isNothingNew = local.note().isEmpty()
                     && (local.state() instanceof LocalState.Out
+                            || local.state() instanceof LocalState.Stopping
                             || local.state() instanceof LocalState.Restored
                             || local.state() instanceof LocalState.Adopted);
             var note = !isNothingNew ? local.note() : state == known.state() ? known.remark() : Message.of("");
-            var changed = state != known.state() || !StoredText.standsFor(known.note(), note.text());
+            var tracking =
+                    local.isIn() && step.cluster.has(Feature.TRACKING) ? tracking(step, tag, local) : Tracking.UNKNOWN;
+            var changed = state != known.state()
+                    || !StoredText.standsFor(known.note(), note.text())
+                    || (tracking.isKnown() && !tracking.equals(step.cluster.trackingOf(tag)));
             if (changed && !isGivenUp(step, tag, placement)) {
                 step.ask(new Command.Report(
                         step.self,
@@ -283,7 +300,8 @@ public final class ResourceReconciler {
                         tag,
                         state,
                         note,
-                        local.silentMillis(step.cluster)));
+                        local.silentMillis(step.cluster),
+                        tracking));
             }
         }
         RestoredParameters.report(step, hierarchy, placement);

@@ -1,21 +1,15 @@
 package io.genericark.core.node.resources;
 
-import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
-import io.genericark.core.Severity;
 import io.genericark.core.StoredText;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
-import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.Activity;
-import io.genericark.core.node.Effect;
 import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
-import io.genericark.core.placement.ReleaseProgress;
-import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
@@ -23,13 +17,10 @@ import io.genericark.core.state.Hierarchies;
 /**
  * Takes a resource out of service on this node.
  *
- * <pre>
- * remove     OK: OUT        else: the guard removes it by force (FORCED)
- * by force   it ended: OUT  nothing was found to end, or it did not end: BLOCKED
- * BLOCKED    removed again after a pause, twice as long each time, or at once when an operator asks
- * </pre>
+ * <p>{@link StoppingService} makes one attempt, which ends OUT or BLOCKED. A BLOCKED resource is removed again after a pause, twice as long
+ * each time, or at once when an operator asks.
  *
- * A hierarchy with a BLOCKED resource stays where it is: the other nodes must not start what may still run here.
+ * <p>A hierarchy with a BLOCKED resource stays where it is: the other nodes must not start what may still run here.
  */
 public final class ResourceRemoval {
     private ResourceRemoval() {}
@@ -38,17 +29,17 @@ public final class ResourceRemoval {
         var parentsOut = Hierarchies.parents(step.cluster, resource.tag()).stream()
                 .allMatch(p -> step.local(p).isOut());
         switch (local.state()) {
-            case LocalState.Out _, LocalState.Forced _ -> {}
+            case LocalState.Out _ -> {}
+            case LocalState.Stopping _ -> StoppingService.drive(step, resource, local, placement);
             case LocalState.NotStarted failed ->
                 step.locals.put(resource.tag(), local.with(new LocalState.Out(failed.reason())));
             case LocalState.Blocked blocked -> {
                 if (placement.release().confirmed().contains(resource.tag())) {
-                    step.emit(new Effect.ForgetRelease(resource.tag()));
-                    step.locals.put(resource.tag(), local.with(new LocalState.Forced(blocked.reason())));
+                    step.locals.put(resource.tag(), StoppingService.confirmed(step, resource, local));
                 } else if (parentsOut
                         && !UnprotectedStop.isIntended(step)
                         && (step.hasReached(blocked.nextRemoveNanos()) || isAskedAgain(step, resource.tag()))) {
-                    ResourceReconciler.start(step, resource, Action.REMOVE, placement);
+                    StoppingService.drive(step, resource, local, placement);
                 }
             }
             case LocalState.Unsure _,
@@ -60,7 +51,7 @@ public final class ResourceRemoval {
                     LocalState.Silent _,
                     LocalState.Failed _ -> {
                 if (parentsOut) {
-                    ResourceReconciler.start(step, resource, Action.REMOVE, placement);
+                    StoppingService.drive(step, resource, local, placement);
                 }
             }
         }
@@ -118,24 +109,6 @@ public final class ResourceRemoval {
         return true;
     }
 
-    static LocalResource removed(NodeStep step, Resource resource, LocalResource local, ActionResult result) {
-        if (result.outcome() == ActionResult.Outcome.OK) {
-            return LocalResource.out(result.warning());
-        }
-        if (result.outcome() == ActionResult.Outcome.POSTPONED) {
-            return step.keeps(Safeguard.POSTPONED_REMOVE_IS_REPEATED) ? local.idle() : LocalResource.OUT;
-        }
-        return force(step, resource, local, result.reason());
-    }
-
-    static LocalResource force(NodeStep step, Resource resource, LocalResource local, String reason) {
-        var why = "remove of " + resource.tag() + " failed: " + reason;
-        step.note(Severity.ERROR, "{}; removing it by force", Message.unstructured(why));
-        step.emit(new Effect.ForceRemove(resource.tag(), why));
-        var attempts = local.state() instanceof LocalState.Blocked ? local.attempts() : 0;
-        return local.withAttempts(attempts).with(new LocalState.Forced(why));
-    }
-
     /**
      * The guard has released everything that it could find. It may be unable to find what a failed remove left, so that
      * resource stays blocked while this node owns it.
@@ -143,12 +116,14 @@ public final class ResourceRemoval {
     public static LocalResource afterRelease(NodeStep step, Tag tag, LocalResource local) {
         var placement = step.cluster.placementOf(tag);
         var isUnsolved = local.state() instanceof LocalState.Blocked
-                || local.state() instanceof LocalState.Forced
+                || (local.state() instanceof LocalState.Stopping stop && stop.hasFailed())
                 || placement.release().isLeft(tag);
         if (isUnsolved
                 && placement.isOwnedBy(step.self, step.incarnation)
                 && step.keeps(Safeguard.REMOVED_BEFORE_OUT)) {
-            return local.blocked(step.now, local.state().reason());
+            var why = local.state().reason();
+            var wasCutShort = why.isEmpty() && local.state() instanceof LocalState.Stopping;
+            return local.blocked(step.now, wasCutShort ? "quickCheck found " + tag + " running after its remove" : why);
         }
         return LocalResource.out("released: " + step.activityReason);
     }
@@ -159,24 +134,9 @@ public final class ResourceRemoval {
             return;
         }
         var local = step.local(e.tag());
-        if (!(local.state() instanceof LocalState.Forced before)) {
-            return;
+        var resource = step.cluster.resources().get(e.tag());
+        if (resource != null && local.state() instanceof LocalState.Stopping stop && stop.isReleasing()) {
+            step.locals.put(e.tag(), StoppingService.released(step, resource, local, stop, e.result()));
         }
-        var ended = e.result().outcome() == ActionResult.Outcome.OK;
-        step.locals.put(
-                e.tag(),
-                ended || !step.keeps(Safeguard.REMOVED_BEFORE_OUT)
-                        ? LocalResource.OUT
-                        : blocked(step, e, local, before));
-    }
-
-    private static LocalResource blocked(
-            NodeStep step, NodeEvent.ForceRemoveFinished e, LocalResource local, LocalState.Forced before) {
-        var byForce = e.result().outcome() == ActionResult.Outcome.UNKNOWN
-                ? "and there was nothing to kill"
-                : "and so did its forced release: " + e.result().reason();
-        var why = before.reason() + ", " + byForce;
-        step.note(Severity.ERROR, "{}. Next: {}", Message.unstructured(why), ReleaseProgress.next(step.self, e.tag()));
-        return local.blocked(step.now + Placement.pauseMillis(local.attempts()) * 1_000_000, why);
     }
 }

@@ -9,6 +9,7 @@ import io.genericark.core.node.NodeStep;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
 
 /**
  * A restore that reports success is confirmed by a quickCheck before the resource counts as in service.
@@ -16,6 +17,7 @@ import io.genericark.core.resource.Resource;
  * <pre>
  * the check finds it in service, or cannot tell    In
  * it finds it not in service, or gets no answer    checked again shortly, until the time of the restore is over; then Failed or Silent
+ * it fails, and the restore's processes have ended  Failed at once
  * it cannot tell after a check that failed         the same: nothing shows that this has changed
  * </pre>
  */
@@ -52,7 +54,9 @@ final class RestoredService {
         var silent = result.outcome() == ActionResult.Outcome.UNANSWERED;
         var checks = silent ? local.streak().withoutAnswer(0) : local.streak().withFailure(0);
         var enough = !silent || checks.unanswered() >= resource.policy().unansweredToAct();
-        if (step.now < restored.untilNanos() || !enough) {
+        var hasEnded = result.outcome() == ActionResult.Outcome.FAILED
+                && result.tracking().processes() == Tracking.Processes.ENDED_EARLY;
+        if (!hasEnded && (step.now < restored.untilNanos() || !enough)) {
             var reason = restored.reason().isEmpty()
                     ? "restore reported success, but quickCheck does not confirm it yet: " + result.reason()
                     : restored.reason();

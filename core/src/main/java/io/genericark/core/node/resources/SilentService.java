@@ -21,12 +21,13 @@ import io.genericark.core.state.Hierarchies;
  * In         unanswered too often                     Silent, recover pending
  * Silent     recover                                  Recovered, and checked at once
  * Recovered  unanswered too often                     Silent, recover tried
- * Silent     after recover, or without local recovery given up, if another node can take it where it has not failed;
- *                                                     otherwise it stays, and is checked as usual
+ * Silent     after recover, or without local recovery given up, unless it has failed on every other node that can take it;
+ *                                                     then it stays, and is checked as usual
  * Silent     an answer                                as for a resource that is In
  * </pre>
  *
- * So each node is tried once, and a service that is silent on all of them stops moving.
+ * So each node is tried once, and a service that is silent on all of them stops moving. One that has no other node is restarted in place,
+ * like one that has crashed.
  */
 final class SilentService {
     private SilentService() {}
@@ -79,7 +80,7 @@ final class SilentService {
                 ResourceReconciler.start(step, resource, Action.RECOVER, placement);
                 return;
             }
-        } else if (isAnotherNodeLeft(step, resource.tag())) {
+        } else if (!hasFailedEverywhereElse(step, resource.tag())) {
             var why = "no answer, " + silent.times() + " in a row: " + silent.why();
             step.locals.put(resource.tag(), ActionOutcomes.giveUp(local, Action.QUICK_CHECK, why));
             ResourceReconciler.giveUp(step, resource, placement, Action.QUICK_CHECK, why);
@@ -98,8 +99,10 @@ final class SilentService {
                 && local.attempts() < ResourceReconciler.ATTEMPTS;
     }
 
-    private static boolean isAnotherNodeLeft(NodeStep step, Tag tag) {
-        return Candidates.isAnotherLeft(step.cluster, Hierarchies.of(step.cluster, tag))
-                || !step.keeps(Safeguard.SILENT_EVERYWHERE_STAYS);
+    private static boolean hasFailedEverywhereElse(NodeStep step, Tag tag) {
+        var hierarchy = Hierarchies.of(step.cluster, tag);
+        return step.keeps(Safeguard.SILENT_EVERYWHERE_STAYS)
+                && !Candidates.isAnotherLeft(step.cluster, hierarchy)
+                && Candidates.hasAnother(step.cluster, hierarchy);
     }
 }

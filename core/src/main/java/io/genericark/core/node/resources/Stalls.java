@@ -5,6 +5,7 @@ import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.LocalResource;
 import io.genericark.core.node.LocalState;
 import io.genericark.core.node.NodeStep;
+import io.genericark.core.node.StopProgress;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * quickCheck  inconclusive; repeated at once if a decision waits for it
  * restore     Unsure: checked, and repeated if necessary
  * recover     one check decides
+ * probe       repeated while the stop has time left
  * remove      forced as usual, because another node may be waiting
  * </pre>
  *
@@ -72,6 +74,7 @@ public final class Stalls {
                         : excused.idle();
             case RESTORE -> excused.with(new LocalState.Unsure(why));
             case RECOVER -> local.isIn() ? null : RecoveredService.interrupted(step, excused, why);
+            case PROBE -> StoppingService.probed(step, resource, excused, StopProgress.Probe.LOST);
             case REMOVE, DEEP_CHECK, PREPARE_MOVE -> null;
         };
     }

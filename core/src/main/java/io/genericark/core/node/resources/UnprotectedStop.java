@@ -118,7 +118,7 @@ public final class UnprotectedStop {
                     LocalState.Restored _,
                     LocalState.Recovered _,
                     LocalState.NotIn _,
-                    LocalState.Forced _ -> false;
+                    LocalState.Stopping _ -> false;
         };
         return rests && local.running() == null && ActionOutcomes.visible(local, known) == known.state();
     }

@@ -1,5 +1,6 @@
 package io.genericark.kitclient.protocol;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Map;
 
 /**
@@ -121,6 +122,14 @@ public record ActionRequest(
      */
     public boolean mayChange() {
         return action.changes() || (action == KitAction.QUICK_CHECK && epoch > 0);
+    }
+
+    /** Whether it is a remove that {@link ToHost.Stopped} follows. A replicated resource goes on as a standby, with release steps of its own. */
+    @JsonIgnore
+    public boolean isConfirmedLater() {
+        return action == KitAction.REMOVE
+                && facts.ownership().owner().isPresent()
+                && facts.replication().isEmpty();
     }
 
     /** A check of the same resource that may change nothing. */

@@ -11,17 +11,19 @@ import java.util.Optional;
  * @param replication empty unless the resource has a replication policy
  * @param replica for {@link KitAction#WATCH_REPLICA}, this node's copy of the database that the resource depends on
  * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
+ * @param isCheckDecided whether the operator has said if the check confirms a stop
  */
 public record ClusterFacts(
         Ownership ownership,
         Optional<Replicable.Context> replication,
         Optional<ReplicaWatcher.Replica> replica,
-        Optional<String> target) {
+        Optional<String> target,
+        boolean isCheckDecided) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
-    /** While no move is prepared. */
+    /** While no move is prepared, and with the default policy. */
     public ClusterFacts(
             Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
-        this(ownership, replication, replica, Optional.empty());
+        this(ownership, replication, replica, Optional.empty(), false);
     }
 }

@@ -86,14 +86,14 @@ public sealed interface FromHost {
      * @param durationMillis how long it ran
      * @param plan the result of PLAN
      * @param traces the result of TRACE
-     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK; for RESTORE and REMOVE, what the kit's
-     *     check has left in doubt
+     * @param findings the result of PREFLIGHT, DEEP_PREFLIGHT, STANDBY_CHECK and FENCE_CHECK
      * @param copies the result of DATA_CHECK
      * @param snapshot the result of SNAPSHOT; otherwise empty
      * @param leftovers processes that a successful REMOVE left running and that were then killed
      * @param position the result of POSITION; empty if the node has no data
      * @param primary the result of LEAD
      * @param verdict the result of NODE_CHECK
+     * @param observation for RESTORE, RECOVER, QUICK_CHECK and REMOVE, unless the kit was not called
      */
     record Finished(
             long actionId,
@@ -109,7 +109,8 @@ public sealed interface FromHost {
             List<String> leftovers,
             Optional<Replicable.Position> position,
             Optional<Replicable.Status> primary,
-            Optional<NodeCheck.Verdict> verdict)
+            Optional<NodeCheck.Verdict> verdict,
+            Optional<Observation> observation)
             implements FromHost {
         /** The result of an action that is about neither replication nor the health of the node. */
         public Finished(
@@ -136,6 +137,7 @@ public sealed interface FromHost {
                     copies,
                     snapshot,
                     leftovers,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());

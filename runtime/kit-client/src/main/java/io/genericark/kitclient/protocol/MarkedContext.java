@@ -4,6 +4,7 @@ import io.genericark.api.KitContext;
 import io.genericark.process.ProcessMarker;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,9 @@ public interface MarkedContext extends KitContext {
         nodeMark().ifPresent(marks::add);
         return marks;
     }
+
+    /** Notes that the action has left a process running, which writes to these files. */
+    default void leftProcess(List<Path> outputFiles) {}
 
     /** The secret parameters by name, each with the file that contains its value. */
     default Map<String, Path> secretParameters() {

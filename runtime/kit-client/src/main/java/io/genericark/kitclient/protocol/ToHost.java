@@ -10,6 +10,7 @@ import java.util.SortedSet;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = ToHost.Start.class, name = "start"),
     @JsonSubTypes.Type(value = ToHost.Cancel.class, name = "cancel"),
+    @JsonSubTypes.Type(value = ToHost.Stopped.class, name = "stopped"),
     @JsonSubTypes.Type(value = ToHost.Lease.class, name = "lease"),
     @JsonSubTypes.Type(value = ToHost.LongestCall.class, name = "longestCall"),
     @JsonSubTypes.Type(value = ToHost.WhenOrphaned.class, name = "whenOrphaned"),
@@ -24,6 +25,9 @@ public sealed interface ToHost {
 
     /** Cancels this action. Its {@code finished} follows when nothing of it runs any more. Ignored when it has ended. */
     record Cancel(long actionId) implements ToHost {}
+
+    /** The node has decided that this resource has stopped: its release steps and the copy of its kit are no longer needed. */
+    record Stopped(String tag) implements ToHost {}
 
     /**
      * Allows writes until the given time.

@@ -151,7 +151,12 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
 
     @Override
     public Health quickCheck(KitContext ctx) throws KitException {
-        return during(KitAction.QUICK_CHECK, ctx, run -> checked(ctx, calls(run).monitor(checkLevel(ctx))));
+        boolean isProbe = ctx.epoch() == 0; // the service may well be stopped
+        return during(
+                KitAction.QUICK_CHECK,
+                ctx,
+                run -> checked(
+                        ctx, isProbe ? calls(run).call("monitor") : calls(run).monitor(checkLevel(ctx))));
     }
 
     /**
@@ -205,6 +210,11 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
 
     private String unpromoted(ChildResult seen) {
         return agent.type() + " runs, but is not promoted (exit code " + seen.exitCode() + ")";
+    }
+
+    @Override
+    public boolean promisesToNoticeAStop() {
+        return true;
     }
 
     @Override

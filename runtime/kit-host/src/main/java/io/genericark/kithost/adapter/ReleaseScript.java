@@ -19,12 +19,12 @@ import java.util.TreeMap;
  * that were given as plain parameters, so only its owner can read it. It stays when the resource is out of service, until the next
  * restore replaces it.
  */
-final class ReleaseScript {
+public final class ReleaseScript {
 
     private final StringBuilder text = new StringBuilder("#!/bin/sh\n");
 
     /** Exports variables, sorted by name. */
-    ReleaseScript environment(Map<String, String> environment) {
+    public ReleaseScript environment(Map<String, String> environment) {
         environment.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(each -> text.append("export ")
@@ -36,7 +36,7 @@ final class ReleaseScript {
     }
 
     /** Exports variables that are read from files when the script runs, so that it contains no copy of a secret. */
-    ReleaseScript secrets(Map<String, Path> files) {
+    public ReleaseScript secrets(Map<String, Path> files) {
         new TreeMap<>(files)
                 .forEach((name, file) -> text.append("export ")
                         .append(name)
@@ -47,7 +47,7 @@ final class ReleaseScript {
     }
 
     /** Adds lines of shell script. */
-    ReleaseScript lines(String shell) {
+    public ReleaseScript lines(String shell) {
         text.append(shell);
         return this;
     }
@@ -68,7 +68,7 @@ final class ReleaseScript {
      * @return the release step that runs it
      * @throws UncheckedIOException when it cannot be written: the resource must not be started then
      */
-    LetGoStep write(Path directory, String tag) {
+    public LetGoStep write(Path directory, String tag) {
         Path file = directory.toAbsolutePath().resolve(URLEncoder.encode(tag, StandardCharsets.UTF_8) + ".sh");
         Path whole = file.resolveSibling(file.getFileName() + ".new");
         try {

@@ -24,8 +24,11 @@ public interface HostContext extends MarkedContext {
     /** Notes that the action asks AWS or another machine. If it then times out, that says nothing about the service. */
     void asksElsewhere();
 
-    /** Notes that a restore, recover or remove has returned a failure instead of throwing it. The kit's check then decides. */
+    /** Notes that a restore or recover has returned a failure instead of throwing it. The kit's check then decides. */
     void reportFailure(String reason);
+
+    /** The directory for the scripts that release steps run. */
+    Path releaseScripts();
 
     /** Masks the secrets that this action has used; more can be added. */
     Masking masking();

@@ -5,4 +5,9 @@ public interface LocalCheck {
 
     /** False when they ask AWS or another machine, which may be silent instead of the service. */
     boolean isCheckLocal();
+
+    /** Whether the contract of its kind, such as OCF or LSB, promises a check that fails for a stopped service. */
+    default boolean promisesToNoticeAStop() {
+        return false;
+    }
 }

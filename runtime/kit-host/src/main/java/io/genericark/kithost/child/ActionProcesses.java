@@ -90,6 +90,10 @@ public final class ActionProcesses {
         String name = ctx.tag() + "." + action.word() + ".daemon" + (daemons.size() + 1);
         Daemon daemon = children.spawn(command(request, name), logFile);
         daemons.add(daemon);
+        if (request.owner() == ExecRequest.Owner.RESOURCE) {
+            leftProcess(logFile.map(List::of)
+                    .orElse(List.of(daemon.output().out(), daemon.output().err())));
+        }
         return daemon.process().pid();
     }
 
@@ -158,7 +162,17 @@ public final class ActionProcesses {
         if (answered && (action.isReadOnly() || SCAN_NEW_PROCESSES.contains(action))) {
             endNewLeftovers(started);
         } else if (!answered || !action.leavesProcesses()) {
-            MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN);
+            if (MarkedProcesses.killAll(MarkedContext.onThisNode(run), END_WITHIN)
+                            .ended()
+                    > 0) {
+                leftProcess(List.of());
+            }
+        }
+    }
+
+    private void leftProcess(List<Path> outputFiles) {
+        if (ctx instanceof MarkedContext marked) {
+            marked.leftProcess(outputFiles);
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * survives the end of this process. They are kept for inspection until the next run with the same name, unless they are too
  * long.
  */
-record Output(Path out, Path err) {
+public record Output(Path out, Path err) {
 
     private static final int TAIL_BYTES = 16 * 1024;
     static final long MAX_BYTES = 64L * 1024 * 1024;
@@ -54,7 +54,7 @@ record Output(Path out, Path err) {
     }
 
     /** The last part of a file, which never begins in the middle of a secret. */
-    static String tail(Path file, Collection<String> secrets) {
+    public static String tail(Path file, Collection<String> secrets) {
         try (RandomAccessFile reader = new RandomAccessFile(file.toFile(), "r")) {
             long length = reader.length();
             long from = Math.max(0, length - TAIL_BYTES);

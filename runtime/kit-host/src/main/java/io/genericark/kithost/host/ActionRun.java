@@ -11,10 +11,12 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Replicable;
 import io.genericark.kitclient.protocol.ActionRequest;
+import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.HostSettings;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.kitclient.protocol.Observation;
 import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.secrets.Masking;
@@ -32,6 +34,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,12 +55,16 @@ final class ActionRun implements HostContext {
     private static final int LOGGED_FRAMES = 20;
     private static final String OWN_CLASSES = "io.genericark.kithost.";
 
-    private static final Set<KitAction> CONFIRMED = Set.of(KitAction.RESTORE, KitAction.RECOVER, KitAction.REMOVE);
+    private static final Set<KitAction> STARTS = Set.of(KitAction.RESTORE, KitAction.RECOVER);
+
+    /** Outside of a cluster, a test waits for the result, and has to learn of a remove that does not wait for its service. */
+    private static final Duration LEFTOVERS_OF_A_TRIAL = Duration.ofSeconds(4);
 
     private final ActionRequest request;
     private final HostSettings settings;
     private final String hostId;
     private final Rights rights;
+    private final TrackedResources resources;
     private final Consumer<FromHost> out;
     private final Masking masking = new Masking();
     private final Logger log;
@@ -69,15 +76,24 @@ final class ActionRun implements HostContext {
     private volatile Outcome unendedCheck = Outcome.UNKNOWN;
     private volatile boolean hasAskedElsewhere;
     private volatile Optional<String> reportedFailure = Optional.empty();
+    private volatile @Nullable RecoveryKit called;
+    private volatile Optional<Observation> observation = Optional.empty();
     private volatile long startedAt;
     private volatile @Nullable Thread thread;
     private volatile @Nullable Parameters parameters;
 
-    ActionRun(ActionRequest request, HostSettings settings, String hostId, Rights rights, Consumer<FromHost> out) {
+    ActionRun(
+            ActionRequest request,
+            HostSettings settings,
+            String hostId,
+            Rights rights,
+            TrackedResources resources,
+            Consumer<FromHost> out) {
         this.request = request;
         this.settings = settings;
         this.hostId = hostId;
         this.rights = rights;
+        this.resources = resources;
         this.out = out;
         replication().ifPresent(replication -> masking.add(replication.secret()));
         this.log = new ActionLog(request, masking, out);
@@ -101,14 +117,17 @@ final class ActionRun implements HostContext {
     FromHost.Finished perform(Catalogue catalogue) {
         startedAt = Boottime.nanos();
         thread = Thread.currentThread();
+        if (request.action().changes()) {
+            resources.beforeChange(request);
+        }
         declareRelease();
-        KitCall.Answer answer = stopped.get() == null ? call(catalogue) : whenThrown(null);
+        KitCall.Answer answer = stopped.get() == null ? observed(catalogue) : whenThrown(null);
         // the standby of a replicated resource may run although its restore has not started
         boolean nothingRuns = answer.outcome() == Outcome.NOT_STARTED
                 && parameters != null
                 && replication().isEmpty();
-        if (isRemoved(answer) || nothingRuns) {
-            forgetRelease();
+        if ((isRemoved(answer) && !request.isConfirmedLater()) || nothingRuns) {
+            resources.discard(request.tag());
         }
         stopped.compareAndSet(null, Outcome.CANCELLED); // closes the gate for threads that the kit left behind
         return finished(answer, elapsed().toMillis());
@@ -132,6 +151,23 @@ final class ActionRun implements HostContext {
                 elapsed().toMillis());
     }
 
+    /** Calls the kit, and notes what that shows about the resource. */
+    private KitCall.Answer observed(Catalogue catalogue) {
+        if (!ActionObserver.observes(request)) {
+            return call(catalogue);
+        }
+        var observer = new ActionObserver(request, resources);
+        observer.before();
+        KitCall.Answer answer = call(catalogue);
+        Thread.interrupted(); // the action is over, and an interrupted thread cannot read files
+        if (hasAskedElsewhere && request.action() == KitAction.QUICK_CHECK) {
+            resources.of(request).checkAskedElsewhere();
+        }
+        ActionObserver.Result result = observer.after(answer, Optional.ofNullable(called), masking);
+        observation = result.observation();
+        return result.answer();
+    }
+
     private KitCall.Answer call(Catalogue catalogue) {
         try {
             return request.traced()
@@ -146,6 +182,7 @@ final class ActionRun implements HostContext {
     }
 
     private KitCall.Answer call(Catalogue catalogue, RecoveryKit kit) {
+        called = kit;
         try {
             if (kit instanceof LocalCheck checked && checked.isCheckLocal()) {
                 unendedCheck = Outcome.UNANSWERED;
@@ -160,33 +197,31 @@ final class ActionRun implements HostContext {
             return beforeTheKit(whenThrown(e));
         }
         try {
-            return CONFIRMED.contains(request.action()) ? confirmed(catalogue, kit) : unconfirmed(kit);
+            return STARTS.contains(request.action()) ? start(catalogue, kit) : act(kit);
         } catch (Throwable e) {
             logCallStack(e);
             return whenThrown(e);
         }
     }
 
-    private KitCall.Answer unconfirmed(RecoveryKit kit) throws KitException, InterruptedException {
+    private KitCall.Answer act(RecoveryKit kit) throws KitException, InterruptedException {
         KitCall.Answer answer = KitCall.perform(kit, request, this);
         return isRemoved(answer) ? withoutLeftovers(answer) : answer;
     }
 
-    private KitCall.Answer confirmed(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
-        var confirmation = new Confirmation(
-                kit,
-                request,
-                this,
-                timeout -> check(catalogue, kit, timeout),
-                new CheckRecord(settings.adapters().state().resolve("checks"), request, log),
-                () -> catalogue.mayStayHealthy(kit));
-        confirmation.beforeAction();
+    private KitCall.Answer start(Catalogue catalogue, RecoveryKit kit) throws KitException, InterruptedException {
+        var check = new StartCheck(kit, request, this, timeout -> check(catalogue, kit, timeout));
+        if (request.action() == KitAction.RESTORE) {
+            check.beforeRestore(
+                    resources.of(request), resources.declaredBy(kit, request), () -> resources.version(request));
+        }
         reportedFailure = Optional.empty();
         try {
-            KitCall.Answer answer = unconfirmed(kit);
-            return answer.outcome() == Outcome.OK ? confirmation.afterAction(reportedFailure) : answer;
+            KitCall.Answer answer = act(kit);
+            Optional<String> failure = reportedFailure;
+            return answer.outcome() == Outcome.OK && failure.isPresent() ? check.afterFailure(failure.get()) : answer;
         } catch (KitException e) {
-            throw e.kind() == KitException.Kind.NOT_STARTED && confirmation.ranBefore() // so it has to be removed
+            throw e.kind() == KitException.Kind.NOT_STARTED && check.ranBefore() // so it has to be removed
                     ? new KitException(KitException.Kind.BROKEN, e.what(), e.why(), e.next(), e)
                     : e;
         }
@@ -194,7 +229,8 @@ final class ActionRun implements HostContext {
 
     /** Runs the kit's check within this action: without an epoch, and with its own thread, timeout and processes. */
     private KitCall.Answer check(Catalogue catalogue, RecoveryKit kit, Duration timeout) throws InterruptedException {
-        var check = new ActionRun(request.asCheck(timeout.toMillis()), settings, hostId + ".check", rights, out);
+        var check =
+                new ActionRun(request.asCheck(timeout.toMillis()), settings, hostId + ".check", rights, resources, out);
         var answer = new AtomicReference<>(KitCall.Answer.of(Outcome.UNKNOWN, "quickCheck did not end"));
         check.startedAt = Boottime.nanos();
         Thread checking = Thread.ofPlatform()
@@ -213,10 +249,10 @@ final class ActionRun implements HostContext {
             Uninterruptibly.await(checking::join, Duration.ofDays(1)); // if it is stuck, the host exits much earlier
             throw e;
         }
-        KitCall.Answer seen = Objects.requireNonNull(answer.get());
-        return check.hasAskedElsewhere && reportedFailure.isEmpty()
-                ? KitCall.Answer.of(Outcome.UNSUPPORTED, seen.reason())
-                : seen;
+        if (check.hasAskedElsewhere) {
+            resources.of(request).checkAskedElsewhere();
+        }
+        return Objects.requireNonNull(answer.get());
     }
 
     /** Of a kit in Java; a script has logged its own. */
@@ -249,7 +285,7 @@ final class ActionRun implements HostContext {
         if (node.isEmpty()) {
             return answer;
         }
-        leftovers = RemainingProcesses.end(node.get(), tag(), timeLeft());
+        leftovers = RemainingProcesses.end(node.get(), tag(), timeForLeftovers());
         if (!leftovers.left().isEmpty()) {
             return KitCall.Answer.of(
                     Outcome.BROKEN,
@@ -258,10 +294,16 @@ final class ActionRun implements HostContext {
         }
         if (!leftovers.ended().isEmpty()) {
             warn("remove reported success but left " + String.join(", ", leftovers.ended())
-                    + " running, which the runtime then stopped. Next: make remove of kit " + request.kit()
-                    + " stop everything that its restore starts");
+                    + " running until its timeout, so ark ended it with SIG" + leftovers.signal()
+                    + ". Next: make remove of kit " + request.kit()
+                    + " stop everything that its restore starts, or raise the policy remove-timeout");
         }
         return answer;
+    }
+
+    private Duration timeForLeftovers() {
+        boolean isTrial = request.facts().equals(ClusterFacts.NONE);
+        return isTrial ? Collections.min(List.of(timeLeft(), LEFTOVERS_OF_A_TRIAL)) : timeLeft();
     }
 
     private List<Preflight.Finding> unreadableSecrets() {
@@ -311,7 +353,8 @@ final class ActionRun implements HostContext {
                 leftovers.ended(),
                 answer.position(),
                 answer.primary(),
-                answer.verdict());
+                answer.verdict(),
+                observation);
     }
 
     private Duration elapsed() {
@@ -455,14 +498,6 @@ final class ActionRun implements HostContext {
         }
     }
 
-    private void forgetRelease() {
-        try {
-            new ReleaseFiles(settings.releaseDir()).remove(request.tag());
-        } catch (IOException e) {
-            log.warn("cannot delete the release steps, which are no longer needed: {}", e.toString());
-        }
-    }
-
     @Override
     public void warn(String text) {
         warnings.add(Reasons.line(masking.apply(text)));
@@ -487,6 +522,18 @@ final class ActionRun implements HostContext {
     @Override
     public void reportFailure(String reason) {
         reportedFailure = Optional.of(reason);
+    }
+
+    @Override
+    public void leftProcess(List<Path> outputFiles) {
+        if (STARTS.contains(request.action()) && ActionObserver.observes(request)) {
+            resources.of(request).started(outputFiles);
+        }
+    }
+
+    @Override
+    public Path releaseScripts() {
+        return settings.adapters().releaseScripts();
     }
 
     @Override

@@ -83,13 +83,15 @@ final class ActionWarmUp {
     static List<FromHost.Finished> actions(HostSettings settings, String hostId) {
         Catalogue catalogue =
                 Catalogue.of(settings, new Children(settings.work().resolve("output"), MarkedContext.hostMark(hostId)));
+        TrackedResources tracked = new TrackedResources(settings, catalogue);
         Rights rights = new Rights();
         rights.leaseUntil(Boottime.nanos() + LONGEST.toNanos());
         List<FromHost.Finished> answers = new ArrayList<>();
         for (KitAction action : ACTIONS) {
             var request = new ActionRequest(answers.size(), TAG, "", KIT, action, Map.of(), 1, 1, LONGEST.toMillis());
             var received = (ToHost.Start) Wire.toHost(Wire.line(new ToHost.Start(request)));
-            var answer = new ActionRun(received.request(), settings, hostId, rights, Wire::line).perform(catalogue);
+            var answer =
+                    new ActionRun(received.request(), settings, hostId, rights, tracked, Wire::line).perform(catalogue);
             answers.add((FromHost.Finished) Wire.fromHost(Wire.line(answer)));
             if (answer.outcome() != Outcome.OK && answer.outcome() != Outcome.HEALTHY) {
                 LOG.warn(

@@ -52,6 +52,7 @@ public final class Host {
     private final Catalogue catalogue;
     private final Consumer<FromHost> out;
     private final Consumer<HostExit> exit;
+    private final TrackedResources tracked;
     private final Rights rights = new Rights();
     private final ScheduledExecutorService clock;
     private final WarmUps warmUps;
@@ -86,6 +87,7 @@ public final class Host {
         this.settings = settings;
         this.hostId = hostId;
         this.catalogue = catalogue;
+        this.tracked = new TrackedResources(settings, catalogue);
         this.out = out;
         this.exit = exit;
         this.clock = clock;
@@ -105,6 +107,7 @@ public final class Host {
         switch (message) {
             case ToHost.Start(ActionRequest request) -> start(request);
             case ToHost.Cancel(long actionId) -> cancel(actionId);
+            case ToHost.Stopped(String tag) -> tracked.stopped(tag);
             case ToHost.Lease(long until) -> rights.leaseUntil(until);
             case ToHost.LongestCall(long millis) -> rights.longestCall(millis);
             case ToHost.WhenOrphaned(ReleaseCommand command) -> whenOrphaned = command;
@@ -174,7 +177,7 @@ public final class Host {
     }
 
     private void start(ActionRequest request) {
-        ActionRun run = new ActionRun(request, settings, hostId, rights, out);
+        ActionRun run = new ActionRun(request, settings, hostId, rights, tracked, out);
         rights.reached(request.tag(), request.epoch());
         synchronized (this) {
             Deque<ActionRun> lane = lanes.computeIfAbsent(laneOf(request), _ -> new ArrayDeque<>());

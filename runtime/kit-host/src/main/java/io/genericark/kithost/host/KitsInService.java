@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the version of a script kit or jar for each action, so that a change of its files never stops a healthy service.
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; the actions of one resource come one at a time.
  */
 final class KitsInService {
+    private static final Logger LOG = LoggerFactory.getLogger(KitsInService.class);
     /** Calls a kit for the action. Whatever the kit throws is in the answer. */
     interface Call {
         KitCall.Answer with(RecoveryKit kit);
@@ -88,12 +91,7 @@ final class KitsInService {
         Optional<KeptKit> kept = request.epoch() > 0 || OF_A_RUNNING_SERVICE.contains(request.action())
                 ? copies.of(request.tag()).filter(copy -> copy.name().equals(Catalogue.bare(request.kit())))
                 : Optional.empty();
-        KitCall.Answer answer =
-                kept.isPresent() ? inServiceIfTrusted(request, ctx, call, kept.get()) : withoutCopy(request, ctx, call);
-        if (stops(request) && answer.outcome() == Outcome.OK) {
-            forget(request, ctx);
-        }
-        return answer;
+        return kept.isPresent() ? inServiceIfTrusted(request, ctx, call, kept.get()) : withoutCopy(request, ctx, call);
     }
 
     /** A kit that is called with a small part of its time would fail for no fault of the resource. */
@@ -118,7 +116,7 @@ final class KitsInService {
         Optional<InstalledKit> installed = catalogue.installed(request.kit());
         Optional<KeptKit> kept = installed.flatMap(version -> keep(request, ctx, version));
         if (kept.isEmpty()) {
-            forget(request, ctx);
+            forget(request.tag());
         }
         Optional<RecoveryKit> usable = installed.flatMap(InstalledKit::kit);
         return usable.isEmpty() && kept.isPresent() ? kept.get().kit() : usable.orElse(found);
@@ -148,7 +146,7 @@ final class KitsInService {
                 throw e;
             }
             ctx.log().warn("{}: {}", e.what(), e.why());
-            forget(request, ctx);
+            forget(request.tag());
             return withoutCopy(request, ctx, call);
         }
     }
@@ -272,7 +270,7 @@ final class KitsInService {
 
     private Optional<KeptKit> keep(ActionRequest request, KitContext ctx, InstalledKit installed) {
         if (catalogue.isJarOfTheProject(request.kit())) {
-            forget(request, ctx);
+            forget(request.tag());
             return Optional.empty();
         }
         try {
@@ -285,16 +283,15 @@ final class KitsInService {
         }
     }
 
-    private void forget(ActionRequest request, KitContext ctx) {
-        holdBack(request, null);
+    /** Deletes the copy that a resource no longer needs. */
+    void forget(String tag) {
+        if (heldBack.remove(tag) != null) {
+            catalogue.reportAgain();
+        }
         try {
-            copies.forget(request.tag());
+            copies.forget(tag);
         } catch (IOException e) {
-            ctx.log()
-                    .warn(
-                            "cannot delete the copy of kit {}, which is no longer needed: {}",
-                            request.kit(),
-                            e.toString());
+            LOG.warn("cannot delete the copy of the kit of {}, which is no longer needed: {}", tag, e.toString());
         }
     }
 }

@@ -16,6 +16,7 @@ import io.genericark.api.Preflight;
 import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.ChildResult;
 import io.genericark.kithost.child.Children;
@@ -24,6 +25,7 @@ import io.genericark.kithost.child.ScriptFault;
 import io.genericark.kithost.lifekeeper.LifeKeeperCommands;
 import io.genericark.kithost.lifekeeper.LifeKeeperPaths;
 import io.genericark.process.FileAccess;
+import io.genericark.process.Platform;
 import io.genericark.process.Processes;
 import io.genericark.text.HoconFile;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,15 +151,35 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Verbs verbs = Verbs.of(file, config);
         return new ExecutableKit(
                 ScriptDescription.read(name(file), config, Verbs.KEY),
-                ScriptDescription.abilities(
-                        config,
-                        abilities(action -> action.script() == KitAction.Script.ANY_FORM
-                                && verbs.of(action).isPresent())),
+                withStandbyCheck(
+                        verbs,
+                        ScriptDescription.abilities(
+                                config,
+                                abilities(action -> action.script() == KitAction.Script.ANY_FORM
+                                        && verbs.of(action).isPresent()))),
                 file,
                 Form.ONE_FILE,
                 verbs,
                 children,
                 ScriptDescription.remote(config));
+    }
+
+    /** The {@code status} of an init script also finds a copy that was started on a standby, unless it says that of any node. */
+    private static Set<Ability> withStandbyCheck(Verbs verbs, Set<Ability> abilities) {
+        Set<Ability> all = new HashSet<>(abilities);
+        if (hasStatus(verbs) && !all.contains(Ability.NO_CHECK_AFTER_REMOVE) && !all.contains(Ability.ADDRESS)) {
+            all.add(Ability.STANDBY_CHECK);
+        }
+        return all;
+    }
+
+    private static boolean hasStatus(Verbs verbs) {
+        return verbs.isInitScript() && verbs.of(KitAction.QUICK_CHECK).isPresent();
+    }
+
+    @Override
+    public boolean promisesToNoticeAStop() {
+        return hasStatus(verbs);
     }
 
     /** The description of a kit of one file; need not exist. */
@@ -229,6 +252,9 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         Path step = FILES.program(location, "letgo");
         if (FILES.isExecutable(step)) {
             ctx.letGo(LetGoStep.of(step.toString(), "-t", ctx.tag(), "-i", ctx.id()));
+        } else if (hasStatus(verbs) && !Platform.isWindows() && ctx instanceof HostContext host) {
+            ctx.letGo(InitScriptRelease.step(
+                    location, host)); // without a status, a stop that fails could never be cleared
         }
     }
 
@@ -236,7 +262,7 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
     void act(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
         ChildResult result = run(action, ctx, processes);
         if (verbs.isInitScript() && result.ending() == ChildResult.Ending.EXITED && !result.succeeded()) {
-            reportFailure(action, ctx, describe(action, result)); // many fail to stop what is already stopped
+            reportFailure(action, ctx, describe(action, result)); // many fail to start what already runs
         } else {
             output(action, result);
         }
@@ -311,7 +337,19 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
 
     @Override
     List<Finding> findings(KitAction action, KitContext ctx, ActionProcesses processes) throws KitException {
-        return findings(action, run(action, ctx, processes));
+        if (!verbs.isInitScript()) {
+            return findings(action, run(action, ctx, processes));
+        }
+        return switch (health(KitAction.QUICK_CHECK, ctx, processes)) {
+            case Health.Healthy _, Health.Drifted _ ->
+                List.of(new Finding(
+                        Severity.ERROR, "status of " + name(location) + " reports it running", "", location + " stop"));
+            case Health.Failed _ -> List.of();
+            case Health.Unknown(String why) ->
+                throw new KitException(KitException.Kind.INDETERMINATE, "status cannot tell", why, "");
+            case Health.Unanswered(String why) ->
+                throw new KitException(KitException.Kind.INDETERMINATE, "status did not end", why, "");
+        };
     }
 
     @Override

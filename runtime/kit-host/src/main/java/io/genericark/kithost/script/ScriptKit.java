@@ -84,11 +84,11 @@ abstract class ScriptKit
     void requireStartable(KitAction action, KitContext ctx) throws KitException {}
 
     /**
-     * Fails an action that has not thrown its failure. The kit's check may overrule that, because such a kit often means no failure: its
-     * {@code kill} has found the service gone.
+     * Fails an action that has not thrown its failure. The kit's check may overrule that for a start, because such a kit often means no
+     * failure: its program has found the service running.
      */
     final void reportFailure(KitAction action, KitContext ctx, String reason) throws KitException {
-        boolean isChecked = action == KitAction.RESTORE || action == KitAction.RECOVER || action == KitAction.REMOVE;
+        boolean isChecked = action == KitAction.RESTORE || action == KitAction.RECOVER;
         if (!isChecked || !abilities.contains(Ability.QUICK_CHECK) || !(ctx instanceof HostContext host)) {
             throw new KitException(KitException.Kind.BROKEN, reason, "", "");
         }

@@ -53,6 +53,9 @@ record GuardAnswer(CompletableFuture<ReleaseReport> report) implements GuardList
     public void onRemoved(String tag, ReleaseOutcome outcome) {}
 
     @Override
+    public void onNothingFound(String tag) {}
+
+    @Override
     public void onLate(long millis) {}
 
     @Override

@@ -8,6 +8,7 @@ import io.genericark.core.Tag;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeMode;
@@ -115,6 +116,11 @@ final class StandbyMonitor {
 
     /** Whether the kit has a standby check. Kits that are made on demand decide that themselves. */
     private boolean hasCheck(Resource resource) {
+        var tracking = outside.state().trackingOf(resource.tag());
+        if (tracking.check() == Tracking.Check.PROMISED
+                && !tracking.mayProbe(resource.policy().checkAfterRemove())) {
+            return false; // its standby check is the quickCheck, which says healthy for a stopped service
+        }
         var name = KitCompatibility.bare(resource.kit());
         return name.indexOf(':') >= 0
                 || outside.kits().stream()

@@ -73,6 +73,9 @@ public interface Ports {
 
         void cancel(long actionId);
 
+        /** The resource has stopped, so what would release it can be discarded. */
+        void stopped(Tag tag);
+
         /** Answers with {@link io.genericark.core.node.NodeEvent.KitHostDied}. */
         void replaceKitHost(String why);
 

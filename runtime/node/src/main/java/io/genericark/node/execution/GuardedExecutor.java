@@ -241,6 +241,11 @@ final class GuardedExecutor implements NodeExecutor {
     }
 
     @Override
+    public void stopped(Tag tag) {
+        kitHosts.stopped(tag);
+    }
+
+    @Override
     public void replaceKitHost(String why) {
         kitHosts.replace(why);
     }
@@ -437,6 +442,12 @@ final class GuardedExecutor implements NodeExecutor {
                 case ReleaseOutcome.Left left -> ActionResult.of(ActionResult.Outcome.FAILED, left.what());
             };
             events.accept(new NodeEvent.ForceRemoveFinished(new Tag(tag), result));
+        }
+
+        @Override
+        public void onNothingFound(String tag) {
+            events.accept(new NodeEvent.ForceRemoveFinished(
+                    new Tag(tag), ActionResult.of(ActionResult.Outcome.UNKNOWN, "there was nothing to end")));
         }
 
         @Override

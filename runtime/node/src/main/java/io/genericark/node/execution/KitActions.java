@@ -2,6 +2,7 @@ package io.genericark.node.execution;
 
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.resource.Action;
+import io.genericark.core.resource.Tracking;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 
@@ -13,7 +14,7 @@ final class KitActions {
         return switch (action) {
             case RESTORE -> KitAction.RESTORE;
             case REMOVE -> KitAction.REMOVE;
-            case QUICK_CHECK -> KitAction.QUICK_CHECK;
+            case QUICK_CHECK, PROBE -> KitAction.QUICK_CHECK;
             case RECOVER -> KitAction.RECOVER;
             case DEEP_CHECK -> KitAction.DEEP_CHECK;
             case PREPARE_MOVE -> KitAction.PREPARE_MOVE;
@@ -24,7 +25,10 @@ final class KitActions {
      * The core's view of an answer: it distinguishes known failures from unknown ones, and leaves details to the
      * reason.
      */
-    static ActionResult result(FromHost.Finished finished) {
+    static ActionResult result(Action action, FromHost.Finished finished) {
+        if (action == Action.PROBE && finished.observation().isEmpty()) { // the kit was not called
+            return ActionResult.of(ActionResult.Outcome.POSTPONED, finished.reason());
+        }
         var outcome = switch (finished.outcome()) {
             case OK, HEALTHY -> ActionResult.Outcome.OK;
             case DRIFTED -> ActionResult.Outcome.DRIFTED;
@@ -38,6 +42,16 @@ final class KitActions {
             case CANCELLED -> ActionResult.Outcome.CANCELLED;
             case UNSUPPORTED -> ActionResult.Outcome.UNSUPPORTED;
         };
-        return new ActionResult(outcome, finished.reason(), finished.warning());
+        return new ActionResult(outcome, finished.reason(), finished.warning(), tracking(finished));
+    }
+
+    static Tracking tracking(FromHost.Finished finished) {
+        return finished.observation()
+                .map(seen -> new Tracking(
+                        Tracking.Processes.valueOf(seen.processes().name()),
+                        seen.hasReleaseSteps(),
+                        Tracking.Check.valueOf(seen.check().name()),
+                        Tracking.Answer.valueOf(seen.whenStopped().name())))
+                .orElse(Tracking.UNKNOWN);
     }
 }

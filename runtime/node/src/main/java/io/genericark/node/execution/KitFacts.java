@@ -10,6 +10,7 @@ import io.genericark.core.placement.LastOwner;
 import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.state.ClusterState;
@@ -37,7 +38,8 @@ final class KitFacts {
                         ? Optional.of(replication(settings, state, resource))
                         : Optional.empty(),
                 replica(settings.self(), state, resource),
-                PlannedMoves.target(state, tag).map(NodeId::value));
+                PlannedMoves.target(state, tag).map(NodeId::value),
+                resource.policy().checkAfterRemove() != CheckAfterRemove.AUTO);
     }
 
     /** Of several databases, the copy that is worst off. */

@@ -4,6 +4,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
+import io.genericark.core.Tag;
 import io.genericark.core.kit.KitHostRestarts;
 import io.genericark.core.node.ActionOrder;
 import io.genericark.core.node.ActionResult;
@@ -80,7 +81,7 @@ public final class KitHosts implements FencingAttempts.Host {
     private long plannedStartNanos;
     private final Postponements postponements = new Postponements();
     private final KitHostRestarts restarts = new KitHostRestarts(Safeguard.ALL);
-    private final CheckDoubts doubts = new CheckDoubts(order -> inspect(
+    private final UnconfirmedRemoves doubts = new UnconfirmedRemoves(order -> inspect(
             order.tag().value(),
             order.id(),
             order.kit(),
@@ -116,7 +117,7 @@ public final class KitHosts implements FencingAttempts.Host {
         facts = source;
     }
 
-    CheckDoubts doubts() {
+    UnconfirmedRemoves doubts() {
         return doubts;
     }
 
@@ -252,7 +253,7 @@ public final class KitHosts implements FencingAttempts.Host {
                     order.kit(),
                     KitActions.of(order.action()),
                     order.parameters(),
-                    order.epoch(),
+                    order.action() == Action.PROBE ? 0 : order.epoch(), // which closes the gate
                     order.incarnation(),
                     order.timeoutMillis() - Math.max(0, waiting.millis(now) - FREE_WAIT_MILLIS),
                     order.releaseMillis(),
@@ -389,6 +390,13 @@ public final class KitHosts implements FencingAttempts.Host {
                     actionId, ActionResult.of(ActionResult.Outcome.CANCELLED, "cancelled before it started")));
         } else if (kitHost != null) {
             kitHost.cancel(actionId);
+        }
+    }
+
+    /** Without a kit-host, the release steps stay until the next release, which does no harm. */
+    synchronized void stopped(Tag tag) {
+        if (kitHost != null) {
+            kitHost.stopped(tag.value());
         }
     }
 
@@ -658,7 +666,7 @@ public final class KitHosts implements FencingAttempts.Host {
         public void onFinished(FromHost.Finished finished) {
             pending.finished(finished).ifPresent(order -> {
                 doubts.finished(order, finished, Boottime.nanos());
-                report(order, KitActions.result(finished));
+                report(order, KitActions.result(order.action(), finished));
             });
             freePlace(finished.actionId());
             answered();

@@ -58,7 +58,7 @@ final class ServiceWatcher implements AutoCloseable {
             switch (order.action()) {
                 case RESTORE, RECOVER, REMOVE -> forget(order.tag());
                 case QUICK_CHECK -> exitedSinceCheckBegan.remove(order.tag());
-                case DEEP_CHECK, PREPARE_MOVE -> {}
+                case DEEP_CHECK, PREPARE_MOVE, PROBE -> {}
             }
         });
     }

@@ -86,6 +86,9 @@ final class WitnessExecutor implements NodeExecutor {
     }
 
     @Override
+    public void stopped(Tag tag) {}
+
+    @Override
     public void replaceKitHost(String why) {}
 
     @Override

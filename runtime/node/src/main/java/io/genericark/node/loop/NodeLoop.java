@@ -187,6 +187,7 @@ public final class NodeLoop {
             case Effect.StartAction e -> executor.start(e.order());
             case Effect.CancelAction e -> executor.cancel(e.actionId());
             case Effect.ReplaceKitHost e -> executor.replaceKitHost(e.why());
+            case Effect.Stopped e -> executor.stopped(e.tag());
             case Effect.ForceRemove e -> executor.forceRemove(e.tag(), e.why());
             case Effect.ForgetRelease e -> executor.forgetRelease(e.tag());
             case Effect.TakeIncarnation e -> host.takeIncarnation(e.atLeast());

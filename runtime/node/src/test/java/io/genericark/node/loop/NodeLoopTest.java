@@ -243,6 +243,9 @@ class NodeLoopTest {
         public void replaceKitHost(String why) {}
 
         @Override
+        public void stopped(Tag tag) {}
+
+        @Override
         public void forgetRelease(Tag tag) {}
 
         @Override

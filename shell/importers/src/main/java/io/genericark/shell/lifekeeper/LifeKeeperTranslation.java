@@ -89,6 +89,8 @@ public final class LifeKeeperTranslation {
     private TranslatedResource application(ListedResource listed) {
         var resource = draft.addWithOwnKit(listed.tag, listed.id, listed.line);
         resource.parameters.put("info", listed.info);
+        // LifeKeeper checks only what is in service, so a quickCheck may start what it finds missing
+        resource.policies.put("check-after-remove", "off");
         draft.step(
                 listed.line,
                 "Copy the scripts of " + listed.tag + " to scripts/" + resource.kit

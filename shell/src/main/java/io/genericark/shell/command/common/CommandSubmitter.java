@@ -15,6 +15,7 @@ import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
+import io.genericark.shell.view.StopWarnings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -206,11 +207,23 @@ public final class CommandSubmitter {
                     Message.of("{}; to follow it: ark status, ark history events -f", sentence(answer)));
         }
         try {
-            return finish("done", answer, await(answer.index(), options, towards));
+            var done = await(answer.index(), options, snapshot -> warned(snapshot, answer, towards.apply(snapshot)));
+            return finish("done", answer, done);
         } catch (InterruptedException e) {
             ark.tell(STOPPED_WAITING);
             throw e;
         }
+    }
+
+    private static Progress warned(ClusterSnapshot snapshot, Answer answer, Progress progress) {
+        if (!(progress instanceof Progress.Done(Message done))) {
+            return progress;
+        }
+        var text = done;
+        for (var event : StopWarnings.since(snapshot.state(), answer.index(), answer.events())) {
+            text = Message.of("{}\nwarning: {}", text, event.message());
+        }
+        return new Progress.Done(text);
     }
 
     /** Starts again when the cluster refuses because the setting has changed since it was read. */

@@ -8,6 +8,7 @@ import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceStatus;
+import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.Lookup;
@@ -41,7 +42,8 @@ final class ResourceShowCommand extends Subcommand implements Callable<Integer> 
             SortedSet<Tag> children,
             FailoverPolicy failover,
             Colocation colocation,
-            ReplicationPolicy replication) {}
+            ReplicationPolicy replication,
+            Tracking tracking) {}
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
@@ -89,6 +91,7 @@ final class ResourceShowCommand extends Subcommand implements Callable<Integer> 
                 Hierarchies.children(snapshot.state(), resource.tag()),
                 snapshot.state().policies().rules().failoverOf(resource.tag()),
                 snapshot.state().policies().rules().colocationOf(resource.tag()),
-                snapshot.state().replicationOf(resource.tag()).policy());
+                snapshot.state().replicationOf(resource.tag()).policy(),
+                snapshot.state().trackingOf(resource.tag()));
     }
 }

@@ -3,7 +3,9 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Restore;
+import io.genericark.core.health.TrackingProblems;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
@@ -36,7 +38,11 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
         var kitOverride = force ? KitOverride.KITS : KitOverride.NOTHING;
         var code = submitter()
                 .service(new Restore(tag, on, kitOverride), wait, snapshot -> Progress.toService(snapshot, tag, on));
-        if (snapshot().state().placementOf(tag).restoredWith().containsKey(tag)) {
+        var state = snapshot().state();
+        Hierarchies.withDescendants(state, tag).stream()
+                .flatMap(member -> TrackingProblems.notes(state, member))
+                .forEach(note -> tell("warning: {}", note.message()));
+        if (state.placementOf(tag).restoredWith().containsKey(tag)) {
             tell(
                     "note: {} was in service already, and keeps its old parameters. Next: ark resource set {} --now",
                     tag,

@@ -5,6 +5,7 @@ import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.replication.ReplicationPolicy;
+import io.genericark.core.resource.CheckAfterRemove;
 import io.genericark.core.resource.KitMismatch;
 import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Policy;
@@ -49,7 +50,7 @@ public final class PolicyTable {
             How many checks in a row the service may leave unanswered before the node acts.
             A check is unanswered when the service or its disk hangs. The node then runs `recover`, and fails over if that does
             not help. Each node is tried once. If the service hangs on all nodes, it stays on the last one until you run
-            `ark resource clear TAG`.
+            `ark resource clear TAG`. If no other node can take it, it is restarted in place, with growing pauses.
 
             With `0`, an unanswered check is only a warning. Use `0` if a failover cannot help, for example when all nodes
             mount the same NFS server."""),
@@ -70,7 +71,22 @@ public final class PolicyTable {
                             Policy::withRemoveTimeoutMillis,
                             """
             How long the kit may take to stop the resource gracefully.
-            If `remove` takes longer, the node stops the resource by force."""),
+            If `remove` takes longer, the node stops the resource by force. Processes that a successful `remove` leaves
+            running get the rest of this time, and are then killed."""),
+                    new Row<>(
+                            "check-after-remove",
+                            PolicyType.oneOf(CheckAfterRemove.class),
+                            Policy::checkAfterRemove,
+                            Policy::with,
+                            """
+            Whether `quickCheck` confirms that the resource has stopped.
+
+            - `auto`: the kit's `checkAfterRemove` decides. If the kit has none, what the node has observed decides.
+            - `on`: the resource has not stopped while its check says healthy, so no other node starts it.
+            - `off`: the check is never called for a stopped service. Use it if the check stays healthy, as for a route, or
+              if the check starts the service.
+
+            See [When a resource has stopped](../operate/stopping.md)."""),
                     new Row<>(
                             "check-timeout",
                             PolicyType.duration("15s"),

@@ -1,0 +1,38 @@
+package io.genericark.kitclient.protocol;
+
+/**
+ * What a kit-host has observed about a resource, and what the kit declares. The core's {@code Tracking} has the same constants, and explains
+ * them.
+ *
+ * @param whenStopped what the check answered before the first start
+ */
+public record Observation(Processes processes, boolean hasReleaseSteps, Check check, Answer whenStopped) {
+
+    /** The processes of the resource that carry its mark. */
+    public enum Processes {
+        NONE,
+        SEEN,
+        ENDED_EARLY,
+        OUTLIVED
+    }
+
+    /** What the kit says about calling its check for a stopped service. */
+    public enum Check {
+        NONE,
+        REPLICATED,
+        DECLARED_ON,
+        DECLARED_OFF,
+        PROMISED,
+        PRESUMED_OFF,
+        UNDECLARED
+    }
+
+    /** An answer of the check. */
+    public enum Answer {
+        NOT_ASKED,
+        HEALTHY,
+        FAILED,
+        UNANSWERED,
+        UNKNOWN
+    }
+}

@@ -1,0 +1,337 @@
+package io.genericark.testbed;
+
+import static io.genericark.testbed.TestCluster.eventually;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.Tag;
+import io.genericark.process.Signals;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Services of many kinds with their kits, for one machine that plays several nodes. It knows where each service truly runs, without asking
+ * ark, and can make each misbehave. A service's tag begins with its kind.
+ */
+final class ServiceLab implements AutoCloseable {
+
+    /** What is in service, and what kind of kit manages it. A file stands for the mount, the route and what the repairing check keeps. */
+    enum Kind {
+        DAEMON,
+        /** Runs as another user, with an empty environment. */
+        FOREIGN,
+        /** Started by another program, with a release step. */
+        CONTAINER,
+        /** The same without a release step. */
+        LOOSE,
+        MOUNT,
+        /** Its remove leaves it to the next node. */
+        ROUTE,
+        /** Healthy while it has touched a file lately. */
+        HEARTBEAT,
+        /** Its check starts it. */
+        REPAIRING,
+        /** Writes its data for a while after its stop has returned. */
+        FLUSH,
+        INIT,
+        OCF,
+        JAR;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String kit() {
+            return switch (this) {
+                case DAEMON, LOOSE, HEARTBEAT, FLUSH -> "throwing";
+                case CONTAINER -> "returning";
+                case FOREIGN, ROUTE, REPAIRING -> "directory";
+                case MOUNT -> "with-letgo";
+                case INIT -> "init-script";
+                case OCF -> "ocf:lab:Service";
+                case JAR -> "jar";
+            };
+        }
+    }
+
+    /** Lasts on one node until the end of the test. */
+    enum Flag {
+        START_FAILS,
+        STOP_FAILS,
+        STOP_LIES,
+        SICK,
+        HUNG
+    }
+
+    private static final String CTL = """
+            #!/bin/sh
+            # ctl VERB TAG NODE
+            tag=$2 node=$3 kind=${2%%-*} it=LAB/state/$2.$3
+            runs() {
+              case $kind in
+                mount | repairing) [ -e "$1.file" ] ;;
+                route) [ "$(cat "LAB/state/$tag.target" 2>/dev/null)" = "${1##*.}" ] ;;
+                *) pid=$(cat "$1.pid" 2>/dev/null) && grep -qs "$1" "/proc/$pid/cmdline" ;;
+              esac
+            }
+            case $1 in
+              runs) runs "$it" ;;
+              start)
+                for other in node-a node-b; do
+                  if [ $other != "$node" ] && [ "$kind" != route ] && runs "LAB/state/$tag.$other"; then touch "LAB/state/$tag.twice"; fi
+                done
+                case $kind in mount | repairing | route | container | loose)
+                  [ ! -e "$it.START_FAILS" ] || { echo "FATAL: cannot open the database" >&2; exit 1; }
+                esac
+                runs "$it" && exit 0
+                case $kind in
+                  mount | repairing) touch "$it.file"; exit ;;
+                  route) echo "$node" >"LAB/state/$tag.target"; exit ;;
+                  container | loose) echo "$it" >LAB/engine ;;
+                  foreign) env -i setpriv --reuid 65534 setsid /bin/sh LAB/service "$it" >>"$it.log" 2>&1 & ;;
+                  *) setsid sh LAB/service "$it" "$kind" >>"$it.log" 2>&1 & ;;
+                esac
+                until runs "$it"; do sleep 0.1; done ;;
+              stop)
+                [ ! -e "$it.STOP_FAILS" ] || { echo "cannot stop $tag" >&2; exit 1; }
+                [ ! -e "$it.STOP_LIES" ] || exit 0
+                case $kind in
+                  mount | repairing) rm -f "$it.file" ;;
+                  route) ;;
+                  container | loose | ocf) "$0" kill "$tag" "$node" ;;
+                  *) runs "$it" || { echo "No such process" >&2; exit 1; }; kill "$pid" ;;
+                esac ;;
+              kill)
+                rm -f "$it.file"
+                while [ "$kind" != route ] && runs "$it"; do kill -KILL "$pid"; sleep 0.1; done ;;
+              status)
+                if runs "$it"; then
+                  [ ! -e "$it.HUNG" ] || exec sleep 600
+                  [ ! -e "$it.SICK" ] || exit 1
+                  [ ! -e "$it.START_FAILS" ] || { touch "$it.asked"; exit 1; }
+                fi
+                case $kind in
+                  heartbeat) [ $(($(date +%s) - $(stat -c %Y "$it.beat" 2>/dev/null || echo 0))) -lt 4 ] ;;
+                  repairing) touch "$it.file" ;;
+                  *) runs "$it" || exit 3 ;;
+                esac ;;
+            esac
+            """;
+
+    /** A start that fails ends when it is first checked, so ark sees its process however busy the machine is. */
+    private static final String SERVICE = """
+            [ ! -e "$1.START_FAILS" ] || echo "FATAL: cannot open the database"
+            [ "${2:-}" != flush ] || trap 'trap - TERM; sleep 3; touch "$1.flushed"; exit' TERM
+            echo $$ >"$1.pid"
+            until [ -e "$1.asked" ]; do
+              : >"$1.beat"
+              sleep 1
+            done
+            rm "$1.asked"
+            """;
+
+    private static final String THROWING = """
+            function ctl(ctx, verb) {
+              const result = ctx.exec(['CTL', verb, ctx.tag, ctx.node]);
+              if (!result.ok) throw new Error(result.stderr);
+            }
+            export const restore = (ctx) => ctl(ctx, 'start');
+            export const remove = (ctx) => ctl(ctx, 'stop');
+            export const quickCheck = (ctx) => ctx.exec(['CTL', 'status', ctx.tag, ctx.node]).ok;
+            """;
+
+    private static final String RETURNING = """
+            const ctl = (ctx, verb) => ['CTL', verb, ctx.tag, ctx.node];
+            export function restore(ctx) {
+              ctx.letGo(ctl(ctx, 'kill'));
+              return ctx.exec(ctl(ctx, 'start'));
+            }
+            export const remove = (ctx) => ctx.exec(ctl(ctx, 'stop'));
+            export const quickCheck = (ctx) => ctx.exec(ctl(ctx, 'status')).ok;
+            """;
+
+    private static final String INIT_SCRIPT = """
+            #!/bin/sh
+            case $1 in
+              start | stop | status) exec CTL "$1" "$ARK_TAG" "$ARK_NODE" ;;
+            esac
+            """;
+
+    private static final String AGENT = """
+            #!/bin/sh
+            case $1 in
+              meta-data) echo '<resource-agent name="Service"><parameters/><actions/></resource-agent>' ;;
+              monitor) CTL status "$OCF_RESOURCE_INSTANCE" NODE; code=$?; exit $((code == 3 ? 7 : code)) ;;
+              *) exec CTL "$1" "$OCF_RESOURCE_INSTANCE" NODE ;;
+            esac
+            """;
+
+    private static final String JAR = """
+            import io.genericark.api.*;
+            import java.util.List;
+
+            @org.pf4j.Extension
+            public class CLASS implements RecoveryKit {
+                public KitDescriptor descriptor() { return new KitDescriptor("jar", "1.0.0", "a daemon", List.of(), ActionTimeouts.DEFAULT); }
+                public void restore(KitContext ctx) throws KitException { must(ctx, "start"); }
+                public void remove(KitContext ctx) throws KitException { must(ctx, "stop"); }
+                public void recover(KitContext ctx) throws KitException { must(ctx, "start"); }
+                public Health quickCheck(KitContext ctx) throws KitException {
+                    try {
+                        var process = ctx.processBuilder(List.of("CTL", "status", ctx.tag(), ctx.node())).start();
+                        try {
+                            return process.waitFor() == 0 ? Health.healthy() : Health.failed("it is down");
+                        } catch (InterruptedException e) {
+                            process.destroyForcibly();
+                            return Health.unanswered("it hangs");
+                        }
+                    } catch (java.io.IOException e) {
+                        return Health.unknown(e.toString());
+                    }
+                }
+                private static void must(KitContext ctx, String verb) throws KitException {
+                    try {
+                        if (ctx.processBuilder(List.of("CTL", verb, ctx.tag(), ctx.node())).start().waitFor() != 0) {
+                            throw new KitException(KitException.Kind.BROKEN, verb + " failed", "", "");
+                        }
+                    } catch (java.io.IOException | InterruptedException e) {
+                        throw new KitException(KitException.Kind.INDETERMINATE, verb, e.toString(), "");
+                    }
+                }
+            }
+            """;
+
+    private final Path lab;
+    private final Process engine;
+
+    /** @param root others must be able to enter it */
+    ServiceLab(Path root) throws IOException, InterruptedException {
+        lab = Files.createDirectories(root.resolve("lab"));
+        Files.setPosixFilePermissions(
+                Files.createDirectory(lab.resolve("state")), PosixFilePermissions.fromString("rwxrwxrwx"));
+        program(lab.resolve("ctl"), CTL);
+        program(lab.resolve("service"), SERVICE);
+        Debian.must(List.of("mkfifo", lab.resolve("engine").toString()));
+        engine = new ProcessBuilder("sh", "-c", "while read -r it; do sh service \"$it\" </dev/null & done <>engine")
+                .directory(lab.toFile())
+                .inheritIO()
+                .start();
+    }
+
+    /** Gives the node all kits. */
+    void install(TestNode node) throws IOException {
+        var scripts = node.home().resolve("scripts");
+        Files.writeString(scripts.resolve("throwing.js"), filled(THROWING));
+        Files.writeString(scripts.resolve("returning.js"), filled(RETURNING));
+        program(scripts.resolve("init-script"), INIT_SCRIPT);
+        for (var kit : List.of("directory", "with-letgo")) {
+            program(scripts.resolve(kit + "/restore"), "#!/bin/sh\nexec CTL start \"$ARK_TAG\" \"$ARK_NODE\"\n");
+            program(scripts.resolve(kit + "/remove"), "#!/bin/sh\nexec CTL stop \"$ARK_TAG\" \"$ARK_NODE\"\n");
+            program(scripts.resolve(kit + "/quickCheck"), "#!/bin/sh\nexec CTL status \"$ARK_TAG\" \"$ARK_NODE\"\n");
+        }
+        program(scripts.resolve("with-letgo/letgo"), "#!/bin/sh\nexec CTL kill \"$2\" \"$MACHINE\"\n");
+        node.variables(Map.of("MACHINE", node.id().value())); // a release step gets no ARK_NODE
+        program(
+                node.home().resolve("ocf/resource.d/lab/Service"),
+                AGENT.replace("NODE", node.id().value()));
+        var jar = lab.resolve("jar.jar");
+        if (!Files.exists(jar)) {
+            Files.copy(SleeperJar.compile(lab, "jar", "1.0.0", filled(JAR)), jar);
+        }
+        Files.copy(jar, node.home().resolve("plugins/jar.jar"));
+    }
+
+    private String filled(String text) {
+        return text.replace("CTL", "LAB/ctl").replace("LAB", lab.toString());
+    }
+
+    private void program(Path file, String text) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        Files.setPosixFilePermissions(
+                Files.writeString(file, filled(text)), PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    // ---- the truth ------------------------------------------------------------------------------------------------
+
+    boolean runs(Tag tag, NodeId node) {
+        return ctl("runs", tag, node) == 0;
+    }
+
+    /** Whether it was ever started while it ran on the other node. */
+    boolean ranTwice(Tag tag) {
+        return Files.exists(lab.resolve("state/" + tag + ".twice"));
+    }
+
+    boolean hasFlushed(Tag tag, NodeId node) {
+        return Files.exists(file(tag, node, "flushed"));
+    }
+
+    // ---- faults ---------------------------------------------------------------------------------------------------
+
+    void set(Tag tag, NodeId node, Flag flag) throws IOException {
+        Files.createFile(file(tag, node, flag.name()));
+    }
+
+    void crash(Tag tag, NodeId node) throws IOException {
+        Files.deleteIfExists(lab.resolve("state/" + tag + ".target"));
+        Files.deleteIfExists(file(tag, node, "file"));
+        pid(tag, node).ifPresent(pid -> Signals.process(pid, Signals.Signal.KILL));
+    }
+
+    void hang(Tag tag, NodeId node) throws IOException {
+        set(tag, node, Flag.HUNG);
+        pid(tag, node).ifPresent(pid -> Signals.process(pid, Signals.Signal.STOP));
+    }
+
+    /** From outside of ark, as an operator's shell does. */
+    void restartByHand(Tag tag, NodeId node) {
+        ctl("kill", tag, node);
+        ctl("start", tag, node);
+        eventually().until(() -> runs(tag, node));
+    }
+
+    private Optional<Long> pid(Tag tag, NodeId node) throws IOException {
+        var file = file(tag, node, "pid");
+        return Files.exists(file) && runs(tag, node)
+                ? Optional.of(Long.valueOf(Files.readString(file).strip()))
+                : Optional.empty();
+    }
+
+    private Path file(Tag tag, NodeId node, String ending) {
+        return lab.resolve("state/" + tag + "." + node + "." + ending);
+    }
+
+    private int ctl(String verb, Tag tag, NodeId node) {
+        try {
+            return new ProcessBuilder(lab.resolve("ctl").toString(), verb, tag.value(), node.value())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .onExit()
+                    .join()
+                    .exitValue();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Ends the services that were started from here, by the ids in their pid files. */
+    @Override
+    public void close() {
+        engine.destroyForcibly();
+        try (var files = Files.newDirectoryStream(lab.resolve("state"), "*.pid")) {
+            for (var file : files) {
+                var name = String.valueOf(file.getFileName()).split("\\.", -1);
+                ctl("kill", new Tag(name[0]), new NodeId(name[1]));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.genericark.testbed;
+
+import static io.genericark.testbed.TestCluster.A;
+import static io.genericark.testbed.TestCluster.B;
+import static io.genericark.testbed.TestCluster.accepted;
+import static io.genericark.testbed.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.LocalRecovery;
+import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Policy;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.resource.Switchback;
+import io.genericark.core.state.ClusterState;
+import io.genericark.testbed.ServiceLab.Flag;
+import io.genericark.testbed.ServiceLab.Kind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+
+/** Every kind of service of a {@link ServiceLab} under each fault, on two real nodes with a store. All kinds meet a fault at the same time. */
+final class StopTable implements AutoCloseable {
+
+    /** Strikes on node-a. */
+    enum Fault {
+        CRASH,
+        HANG,
+        STOP_FAILS,
+        SICK_AND_STOP_FAILS,
+        STOP_LIES,
+        START_FAILS,
+        NODE_KILLED,
+        /** And then the node is killed. */
+        RESTART_BY_HAND
+    }
+
+    /** How a cell ends. In all but the last, the service never runs on both nodes. */
+    private enum End {
+        MOVES,
+        /** It still runs on node-a, and the cluster says so. */
+        BLOCKS,
+        /** Its own check has brought it back. */
+        STAYS,
+        /** Nothing could end it right, and the status had said so before the fault. */
+        WARNED
+    }
+
+    /** Whether the nodes can use control groups. */
+    enum Groups {
+        WITH,
+        WITHOUT
+    }
+
+    /** A start that waits for its timeout fails the test. */
+    private static final Policy POLICY = new Policy(
+                    1_000, 1, 3_600_000, 15_000, 10_000, 60_000, LocalRecovery.OFF, Switchback.INTELLIGENT)
+            .withUnansweredToAct(2);
+
+    private final Groups groups;
+    private final ServiceLab lab;
+    private final ScriptCluster cluster;
+
+    StopTable(Path root, Groups groups) throws IOException, InterruptedException {
+        this.groups = groups;
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        lab = new ServiceLab(root);
+        cluster = new ScriptCluster(
+                root, List.of(A, B), "ark.store = \"" + Files.createDirectory(root.resolve("store")) + "\"\n");
+        for (var node : List.of(cluster.node(A), cluster.node(B))) {
+            lab.install(node);
+            if (groups == Groups.WITHOUT) {
+                node.installIn(List.of(
+                        "unshare", "-m", "sh", "-c", "mount -t tmpfs -r none /sys/fs/cgroup && exec \"$@\"", "-"));
+            }
+        }
+        cluster.start();
+        eventually().until(() -> state().store() != null);
+    }
+
+    private boolean isTracked(Kind kind) {
+        return switch (kind) {
+            case LOOSE, ROUTE, REPAIRING -> false;
+            case FOREIGN -> groups == Groups.WITH;
+            case DAEMON, CONTAINER, MOUNT, HEARTBEAT, FLUSH, INIT, OCF, JAR -> true;
+        };
+    }
+
+    private End expected(Kind kind, Fault fault) {
+        if (isTracked(kind)) {
+            var hasSteps =
+                    List.of(Kind.CONTAINER, Kind.MOUNT, Kind.INIT, Kind.OCF).contains(kind);
+            return fault == Fault.RESTART_BY_HAND && !hasSteps ? End.WARNED : End.MOVES;
+        }
+        return switch (fault) {
+            case STOP_FAILS, SICK_AND_STOP_FAILS -> End.BLOCKS;
+            case STOP_LIES -> kind == Kind.REPAIRING ? End.WARNED : End.BLOCKS;
+            case NODE_KILLED, RESTART_BY_HAND -> kind == Kind.ROUTE ? End.MOVES : End.WARNED;
+            case CRASH -> kind == Kind.REPAIRING ? End.STAYS : kind == Kind.FOREIGN ? End.WARNED : End.MOVES;
+            case HANG, START_FAILS -> kind == Kind.FOREIGN ? End.WARNED : End.MOVES;
+        };
+    }
+
+    /** Causes these faults, and returns a test for each cell. Those that kill the node must come together. */
+    Stream<DynamicTest> cells(Fault... faults) {
+        try {
+            return strike(faults).stream().map(cell -> DynamicTest.dynamicTest(cell.tag.value(), cell::awaitEnd));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<Cell> strike(Fault... faults) throws IOException {
+        cluster.start();
+        var cells = new ArrayList<Cell>();
+        for (var fault : faults) {
+            for (var kind : Kind.values()) {
+                var cell = new Cell(kind, fault);
+                if (!(fault == Fault.START_FAILS
+                        && expected(kind, fault) == End.WARNED)) { // no start has told ark anything yet
+                    cells.add(cell);
+                }
+            }
+        }
+        for (var cell : cells) {
+            cell.start();
+        }
+        for (var cell : cells) {
+            cell.prepare();
+        }
+        for (var cell : cells) {
+            cell.awaitWarning();
+        }
+        for (var cell : cells) {
+            cell.strike();
+        }
+        if (List.of(faults).contains(Fault.NODE_KILLED)) {
+            cluster.node(A).kill();
+        }
+        return cells;
+    }
+
+    private ClusterState state() throws IOException {
+        return cluster.node(B).snapshot().state();
+    }
+
+    private final class Cell {
+        private final Kind kind;
+        private final Fault fault;
+        private final Tag tag;
+        private final End end;
+
+        Cell(Kind kind, Fault fault) {
+            this.kind = kind;
+            this.fault = fault;
+            this.tag = new Tag(
+                    kind.word() + "-" + fault.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            this.end = expected(kind, fault);
+        }
+
+        void start() throws IOException {
+            cluster.awaitKit(kind.kit(), List.of(A, B));
+            accepted(
+                    cluster.node(B),
+                    new Command.CreateResource(Resource.of(tag, kind.kit(), tag.value(), new TreeMap<>())
+                            .with(POLICY)
+                            .withPriorities(new TreeMap<>(Map.of(A, 1, B, 2)))));
+            if (fault == Fault.START_FAILS) {
+                lab.set(tag, A, Flag.START_FAILS);
+            }
+            accepted(cluster.node(B), new Command.Restore(tag, A));
+        }
+
+        void prepare() throws IOException {
+            if (fault == Fault.START_FAILS) {
+                return;
+            }
+            cluster.awaitHealthy(tag, A);
+            if (fault == Fault.RESTART_BY_HAND) {
+                accepted(cluster.node(A), new Command.SetMonitoring(tag, Monitoring.MAINTENANCE));
+                eventually().until(this::isLeftAlone);
+                lab.restartByHand(tag, A);
+                accepted(cluster.node(A), new Command.SetMonitoring(tag, Monitoring.ON));
+            }
+        }
+
+        private boolean isLeftAlone() throws IOException {
+            var snapshot = cluster.node(A).snapshot();
+            var resource = snapshot.state().resources().get(tag);
+            var local = snapshot.node().resources().get(tag);
+            return resource != null
+                    && resource.monitoring() == Monitoring.MAINTENANCE
+                    && local != null
+                    && local.running().isEmpty();
+        }
+
+        /** Every untracked service has a note, whatever its end. */
+        void awaitWarning() {
+            if (!isTracked(kind) && fault != Fault.START_FAILS) {
+                awaitStatus("only its kit can stop " + tag + ":");
+            } else if (end == End.WARNED) {
+                awaitStatus(tag + " is healthy on node-a without the processes that ark started");
+            }
+        }
+
+        private void awaitStatus(String text) {
+            eventually()
+                    .untilAsserted(
+                            () -> assertThat(cluster.node(B).ark("status").replaceAll("\\s+", " "))
+                                    .contains(text));
+        }
+
+        void strike() throws IOException {
+            switch (fault) {
+                case CRASH -> lab.crash(tag, A);
+                case HANG -> lab.hang(tag, A);
+                case STOP_FAILS, STOP_LIES -> {
+                    lab.set(tag, A, fault == Fault.STOP_FAILS ? Flag.STOP_FAILS : Flag.STOP_LIES);
+                    accepted(cluster.node(B), new Command.Switchover(tag, B, "the test wants it"));
+                }
+                case SICK_AND_STOP_FAILS -> {
+                    lab.set(tag, A, Flag.STOP_FAILS);
+                    lab.set(tag, A, Flag.SICK);
+                }
+                case START_FAILS, NODE_KILLED, RESTART_BY_HAND -> {}
+            }
+        }
+
+        void awaitEnd() throws IOException {
+            switch (end) {
+                case MOVES -> {
+                    eventually().until(() -> isInServiceOnB() || (isBlocked() && kind != Kind.HEARTBEAT));
+                    assertThat(isInServiceOnB())
+                            .as("%s", state().placementOf(tag))
+                            .isTrue();
+                    assertThat(List.of(lab.runs(tag, A), lab.runs(tag, B))).containsExactly(false, true);
+                }
+                case BLOCKS -> {
+                    eventually().until(() -> isInServiceOnB() || isBlocked());
+                    assertThat(List.of(lab.runs(tag, A), lab.runs(tag, B))).containsExactly(true, false);
+                }
+                case STAYS -> {
+                    eventually().until(() -> lab.runs(tag, A));
+                    assertThat(state().placementOf(tag).owner()).isEqualTo(A);
+                }
+                case WARNED -> eventually().until(() -> isInServiceOnB() || isBlocked());
+            }
+            assertThat(lab.ranTwice(tag) && end != End.WARNED)
+                    .as("it has run on both nodes")
+                    .isFalse();
+            // so that its checks no longer take the time of the other cells
+            accepted(cluster.node(B), new Command.SetPolicy(tag, POLICY.withCheckIntervalMillis(3_600_000)));
+        }
+
+        private boolean isInServiceOnB() throws IOException {
+            return state().statusOf(tag, B).state().inService();
+        }
+
+        private boolean isBlocked() throws IOException {
+            return state().placementOf(tag).release().isLeft(tag);
+        }
+    }
+
+    ScriptCluster cluster() {
+        return cluster;
+    }
+
+    ServiceLab lab() {
+        return lab;
+    }
+
+    /** Brings one more service of this kind in service on node-a, and returns what the start has printed. */
+    String start(Kind kind, Tag tag, String... policies) {
+        var create = new ArrayList<>(List.of("resource", "create", tag.value(), "--kit", kind.kit()));
+        Stream.of(policies).forEach(policy -> create.addAll(List.of("--policy", policy)));
+        cluster.awaitKit(kind.kit(), List.of(A, B));
+        cluster.node(B).ark(create.toArray(String[]::new));
+        return cluster.node(B).ark("resource", "start", tag.value(), "--on", "node-a");
+    }
+
+    @Override
+    public void close() {
+        try (lab) {
+            cluster.close();
+        }
+    }
+}
