@@ -66,6 +66,15 @@ class CommandImpactTest extends WithWebService {
         assertThat(Impact.of(blocked, List.of(released), 0)).isEmpty();
     }
 
+    @Test
+    void aDeleteAcceptsTheYesOfTheStopBeforeIt() {
+        runOnlyOnNodeA();
+
+        assertThat(ark("resource stop only --yes").code()).isZero();
+        assertThat(ark("resource delete only --yes").code()).isZero();
+        assertThat(cluster.state().resources()).doesNotContainKey(ONLY);
+    }
+
     /** Runs a command; the cluster does something whenever the command waits. */
     private Ran meanwhile(Runnable step, String line) {
         var clock = new SteppedTime();

@@ -10,6 +10,7 @@ import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Json;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.OptionalYes;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
@@ -130,7 +131,7 @@ public final class KitCommand extends Subcommand {
     }
 
     @Command(name = "unpush", description = "Stops distributing a pushed kit. Existing copies are kept.")
-    int unpush(@Parameters(paramLabel = "KIT") String name) {
+    int unpush(@Parameters(paramLabel = "KIT") String name, @Mixin OptionalYes yes) {
         return submitter().now(new UnpushKit(KitCompatibility.bare(name)));
     }
 }

@@ -7,6 +7,7 @@ import io.genericark.admin.AdminRequest.PluginOptions;
 import io.genericark.core.NodeId;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.OptionalYes;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.Completions;
 import io.genericark.shell.command.completion.NodeNames;
@@ -118,7 +119,9 @@ public final class PluginCommand extends Subcommand {
 
     @Command(name = "uninstall", description = "Removes a plugin. No resource may use its kits.")
     int uninstall(
-            @Parameters(paramLabel = "PLUGIN", completionCandidates = Ids.class) String plugin, @Mixin Scope scope) {
+            @Parameters(paramLabel = "PLUGIN", completionCandidates = Ids.class) String plugin,
+            @Mixin Scope scope,
+            @Mixin OptionalYes yes) {
         return change(PluginChange.UNINSTALL, plugin, scope.options());
     }
 

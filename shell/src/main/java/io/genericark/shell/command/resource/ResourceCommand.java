@@ -7,6 +7,7 @@ import io.genericark.core.command.Command.DeleteResource;
 import io.genericark.core.command.Command.SetMonitoring;
 import io.genericark.core.command.Command.Undepend;
 import io.genericark.core.resource.Monitoring;
+import io.genericark.shell.command.common.OptionalYes;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.command.syntax.OnOff;
@@ -41,7 +42,7 @@ public final class ResourceCommand extends Subcommand {
     }
 
     @Command(name = "delete", description = "Deletes a resource. It must be out of service and have no dependencies.")
-    int delete(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag) {
+    int delete(@Parameters(paramLabel = "TAG", completionCandidates = TagNames.class) Tag tag, @Mixin OptionalYes yes) {
         return submitter().now(new DeleteResource(tag));
     }
 
