@@ -115,7 +115,7 @@ public interface KitContext {
      *
      * <p>Set the directory, variables and redirections as usual, but do not replace the builder's command or clear its environment.
      * Send a service's output to a file: a pipe closes when the kit-host is replaced. A program that cannot be started may end with
-     * exit code 126 or 127 instead of causing an exception. The kit itself ends the helpers that an action starts.
+     * exit code 126 or 127 instead of causing an exception. Processes outlast their action only if it has successfully started the service.
      *
      * <p>On Windows the processes belong to the node only, so a service also needs a {@linkplain #letGo release step}.
      *

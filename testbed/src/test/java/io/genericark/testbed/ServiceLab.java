@@ -130,7 +130,7 @@ final class ServiceLab implements AutoCloseable {
             [ "${2:-}" != flush ] || trap 'trap - TERM; sleep 3; touch "$1.flushed"; exit' TERM
             echo $$ >"$1.pid"
             until [ -e "$1.asked" ]; do
-              : >"$1.beat"
+              [ -e "$1.START_FAILS" ] || : >"$1.beat"
               sleep 1
             done
             rm "$1.asked"

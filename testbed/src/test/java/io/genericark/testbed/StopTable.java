@@ -48,7 +48,7 @@ final class StopTable implements AutoCloseable {
     /** How a cell ends. In all but the last, the service never runs on both nodes. */
     private enum End {
         MOVES,
-        /** It still runs on node-a, and the cluster says so. */
+        /** It may still run on node-a, and the cluster says so. */
         BLOCKS,
         /** Its own check has brought it back. */
         STAYS,
@@ -97,7 +97,9 @@ final class StopTable implements AutoCloseable {
     }
 
     private End expected(Kind kind, Fault fault) {
-        if (isTracked(kind)) {
+        if (kind == Kind.OCF && (fault == Fault.STOP_FAILS || fault == Fault.SICK_AND_STOP_FAILS)) {
+            return End.BLOCKS; // its stop is its release step too, and may have had more to do than to end processes
+        } else if (isTracked(kind)) {
             var hasSteps =
                     List.of(Kind.CONTAINER, Kind.MOUNT, Kind.INIT, Kind.OCF).contains(kind);
             return fault == Fault.RESTART_BY_HAND && !hasSteps ? End.WARNED : End.MOVES;
@@ -247,7 +249,7 @@ final class StopTable implements AutoCloseable {
                 }
                 case BLOCKS -> {
                     eventually().until(() -> isInServiceOnB() || isBlocked());
-                    assertThat(List.of(lab.runs(tag, A), lab.runs(tag, B))).containsExactly(true, false);
+                    assertThat(List.of(lab.runs(tag, A), lab.runs(tag, B))).containsExactly(kind != Kind.OCF, false);
                 }
                 case STAYS -> {
                     eventually().until(() -> lab.runs(tag, A));

@@ -61,6 +61,8 @@ class JarKitTest {
                         case "odd" -> throw new RuntimeException() { public String getMessage() { throw new IllegalStateException(); } };
                         case "start" -> { try { ctx.processBuilder(List.of("sleep", "600")).start(); }
                             catch (java.io.IOException e) { throw new IllegalStateException(e); } }
+                        case "start-and-fail" -> { try { ctx.processBuilder(List.of("sleep", "600")).start(); }
+                            catch (java.io.IOException e) { throw new IllegalStateException(e); } throw new IllegalStateException("no database"); }
                         case "deep" -> restore(ctx);
                         case "late" -> { Gate gate = ctx.gate(); gate.check(); }
                         default -> ctx.warn("nothing done");
@@ -157,6 +159,13 @@ class JarKitTest {
         for (int race = 0; race < 20; race++) { // between the kit and the timer of the kit-host
             assertThat(restore("give-up", 20).outcome()).isEqualTo(Outcome.TIMED_OUT);
         }
+    }
+
+    @Test
+    void theProcessesOfARestoreThatFailsEndWithIt() {
+        assertThat(restore("start-and-fail", 30_000).outcome()).isEqualTo(Outcome.BROKEN);
+
+        assertThat(host.processesOf("jar")).isEmpty();
     }
 
     @Test

@@ -3,17 +3,11 @@ package io.genericark.kithost.calls;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.secrets.Masking;
-import io.genericark.kithost.child.JarProcesses;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The context of an action in a kit-host. Scripts get more from it than the contract of all kits offers. */
 public interface HostContext extends MarkedContext {
-
-    @Override
-    default ProcessBuilder processBuilder(List<String> command) {
-        return JarProcesses.builder(this, command);
-    }
 
     /** The other nodes of the cluster, in the configuration's order. */
     List<PeerNode> peers();

@@ -1,12 +1,15 @@
 package io.genericark.kithost.child;
 
 import io.genericark.kitclient.protocol.MarkedContext;
+import io.genericark.process.MarkedProcesses;
 import io.genericark.process.ProcessMarker;
 import io.genericark.process.Processes;
+import java.time.Duration;
 import java.util.List;
 
 /** The processes that a kit in Java starts itself. */
 public final class JarProcesses {
+    private static final Duration END_WITHIN = Duration.ofSeconds(2);
 
     private JarProcesses() {}
 
@@ -25,5 +28,16 @@ public final class JarProcesses {
         tag.putInto(builder.environment());
         ctx.runMark().putInto(builder.environment());
         return builder;
+    }
+
+    /**
+     * Kills what an action has started and left running, as for a script.
+     *
+     * @return whether there was anything
+     */
+    public static boolean end(MarkedContext ctx) {
+        return MarkedProcesses.killAll(MarkedContext.onThisNode(ctx.runMark()), END_WITHIN)
+                        .ended()
+                > 0;
     }
 }

@@ -23,6 +23,7 @@ import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
+import io.genericark.kithost.child.JarProcesses;
 import io.genericark.kithost.child.RemainingProcesses;
 import io.genericark.process.Boottime;
 import io.genericark.process.ProcessMarker;
@@ -78,6 +79,7 @@ final class ActionRun implements HostContext {
     private volatile Optional<String> reportedFailure = Optional.empty();
     private volatile @Nullable RecoveryKit called;
     private volatile Optional<Observation> observation = Optional.empty();
+    private volatile boolean hasBuiltProcesses;
     private volatile long startedAt;
     private volatile @Nullable Thread thread;
     private volatile @Nullable Parameters parameters;
@@ -205,7 +207,15 @@ final class ActionRun implements HostContext {
     }
 
     private KitCall.Answer act(RecoveryKit kit) throws KitException, InterruptedException {
-        KitCall.Answer answer = KitCall.perform(kit, request, this);
+        KitCall.Answer answer = null;
+        try {
+            answer = KitCall.perform(kit, request, this);
+        } finally {
+            boolean areTheService = answer != null && request.action().leavesProcesses();
+            if (hasBuiltProcesses && !areTheService && JarProcesses.end(this)) {
+                leftProcess(List.of());
+            }
+        }
         return isRemoved(answer) ? withoutLeftovers(answer) : answer;
     }
 
@@ -522,6 +532,12 @@ final class ActionRun implements HostContext {
     @Override
     public void reportFailure(String reason) {
         reportedFailure = Optional.of(reason);
+    }
+
+    @Override
+    public ProcessBuilder processBuilder(List<String> command) {
+        hasBuiltProcesses = true;
+        return JarProcesses.builder(this, command);
     }
 
     @Override
