@@ -64,6 +64,7 @@ final class ClusterTexts {
                         .toList(),
                 SOURCES.result("/DataCopies", "problem"),
                 SOURCES.result("/ChangeProblems", "progress"),
+                SOURCES.result("/MissingDependency", "what"),
                 SOURCES.result("/DrillStep\\.", "message"),
                 SOURCES.result("/alert/Destination\\.", "unreached"),
                 SOURCES.argument("/core/src/", "Problem\\.(error|warning)", 3),

@@ -46,6 +46,7 @@ class ClusterTextsTest {
             "ReportLimits {}",
             "ServiceAlerts {}",
             "SettingsWatch {}: {}",
+            "StorageProblems {}",
             "StoreCommands the store  was removed from the voters, version {}"); // a store always has a place
 
     /** These calls explain a numbered problem, or refuse a command. */

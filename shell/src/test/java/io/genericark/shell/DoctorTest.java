@@ -7,6 +7,9 @@ import io.genericark.admin.AdminRequest;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.session.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,6 +105,24 @@ class DoctorTest {
         var last = ark("doctor", "--node", "node-a");
         assertThat(last.code()).isEqualTo(Exit.FAILED.code());
         assertThat(last.out()).startsWith("! a restore of web on node-a would fail");
+    }
+
+    @Test
+    void theDoctorRecommendsAReservationUntilFencingPrecedesATakeover() {
+        var parameters = new TreeMap<>(Map.of("device", "/dev/sdb", "directory", "/srv/data"));
+        cluster.submit(new Command.CreateResource(Resource.of(new Tag("data"), "filesystem", "data", parameters)
+                .withPriorities(new TreeMap<>(Map.of(FakeCluster.A, 1, FakeCluster.B, 2)))));
+        createWeb();
+        cluster.submit(new Command.Depend(new Tag("web"), new Tag("data")));
+        var advice = "note: the disk of data has neither a reservation nor fencing";
+
+        assertThat(ark("doctor").out()).contains(advice, "Next: ark resource set data reservation=true --now");
+        assertThat(ark("doctor", "web").err()).contains(advice);
+        assertThat(ark("status").out()).doesNotContain(advice);
+
+        cluster.submit(new Command.SetFencing(
+                new FencingSettings("power", FencingMode.BEFORE, 1_000, new TreeMap<>(), new TreeMap<>())));
+        assertThat(ark("doctor").out()).doesNotContain(advice);
     }
 
     @Test

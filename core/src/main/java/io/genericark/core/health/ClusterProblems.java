@@ -51,6 +51,7 @@ public final class ClusterProblems {
                         TrackingProblems.notes(view.state()),
                         new ClusterProblems(view, local).machines(),
                         HealthProblems.of(view),
+                        StorageProblems.missingDependencies(view.state()),
                         DrillProblems.notes(view.state()))
                 .flatMap(found -> found)
                 .filter(each -> each.severity() == Severity.INFO)
@@ -67,6 +68,9 @@ public final class ClusterProblems {
         found.addAll(ServiceProblems.of(view, local.notes()));
         TrackingProblems.of(state).forEach(found::add);
         found.addAll(StandbyProblems.of(state));
+        StorageProblems.missingDependencies(state)
+                .filter(each -> each.severity() != Severity.INFO)
+                .forEach(found::add);
         state.data().keySet().forEach(this::data);
         found.addAll(ReplicationProblems.of(state));
         state.preflights()

@@ -27,7 +27,10 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
     @Option(names = "--on", paramLabel = "NODE", completionCandidates = NodeNames.class, description = "target node")
     private @Nullable NodeId on;
 
-    @Option(names = "--force", description = "with --on: start it even if its kits are missing or differ there")
+    @Option(
+            names = "--force",
+            description =
+                    "start it even if it lacks a dependency; with --on, also if its kits are missing or differ there")
     private boolean force;
 
     @Mixin

@@ -6,8 +6,11 @@ import io.genericark.config.TimingConfig.Profile;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.health.StorageProblems;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.cluster.DraftCluster;
 import io.genericark.shell.command.common.Inspections;
@@ -96,7 +99,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
     public Integer call() throws InterruptedException {
         if (rehearsal.isAsked()) {
             allowOnly("--deep", ARGUMENT, "--deep", "--last", "--accept", "--timeout");
-            return rehearsal.run(ark(), subject == null ? null : tag()).code();
+            return withStorageAdvice(rehearsal.run(ark(), subject == null ? null : tag()));
         }
         if (Stream.of("--last", "--accept", "--timeout")
                 .anyMatch(spec().commandLine().getParseResult()::hasMatchedOption)) {
@@ -112,9 +115,18 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         if (store != null || timing != null || isDefinition()) {
             throw missing(subject == null ? "FILE" : "--aws", "ark doctor --aws FILE");
         }
-        return subject == null
-                ? allResources()
-                : new ResourceChecks(ark(), node, tag()).preflight().code();
+        return subject == null ? allResources() : withStorageAdvice(new ResourceChecks(ark(), node, tag()).preflight());
+    }
+
+    /** Adds what no kit can see, because it follows from the definition. It does not affect the exit code. */
+    private int withStorageAdvice(Exit exit) throws InterruptedException {
+        var state = snapshot().state();
+        Stream.concat(StorageProblems.missingDependencies(state), StorageProblems.unprotectedDisks(state))
+                .filter(problem -> subject == null
+                        || Hierarchies.of(state, tag()).members().contains(new Tag(problem.subject())))
+                .forEach(problem ->
+                        tell(problem.severity() == Severity.INFO ? "note: {}" : "warning: {}", problem.message()));
+        return exit.code();
     }
 
     private boolean isDefinition() {
@@ -213,7 +225,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         }
     }
 
-    /** What could be better about the machines. It keeps no restore from working, so it does not affect the exit code. */
+    /** What could be better about the machines and the definition. It keeps no restore from working, so it does not affect the exit code. */
     private List<ProblemRow> machine(ClusterSnapshot snapshot, NodeId on) throws InterruptedException {
         var here = snapshot.report().node();
         var local = new ArrayList<Diagnostic>();
@@ -221,9 +233,14 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             MachineCheck.clock().or(MachineCheck::clockAtBoot).ifPresent(local::add);
             local.addAll(MachineCheck.restrictions(here));
         }
+        var ofCluster = Stream.of(
+                        ClusterProblems.notes(snapshot.view(), snapshot.knowledge()).stream(),
+                        StorageProblems.missingDependencies(snapshot.state()),
+                        StorageProblems.unprotectedDisks(snapshot.state()))
+                .flatMap(problems -> problems)
+                .distinct();
         return Stream.concat(
-                        ClusterProblems.notes(snapshot.view(), snapshot.knowledge()).stream()
-                                .map(ProblemRow::of),
+                        ofCluster.map(ProblemRow::of),
                         local.stream().map(found -> ProblemRow.of(here.value(), found.on(here))))
                 .filter(row -> !node.isGiven() || row.subject().equals(on.value()))
                 .toList();

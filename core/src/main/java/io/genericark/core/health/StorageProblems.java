@@ -1,0 +1,85 @@
+package io.genericark.core.health;
+
+import io.genericark.core.Message;
+import io.genericark.core.Severity;
+import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.resource.ImpliedDependencies;
+import io.genericark.core.resource.MissingDependency;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.Hierarchies;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What the definition of file systems leaves to luck: the order of their users, and the writes of a former owner. Pure. */
+public final class StorageProblems {
+    /** With these, only one node at a time can open the disk, or each has its own. */
+    private static final Set<String> EXCLUSIVE_DISK_KITS = Set.of("drbd", "ebs-volume");
+
+    private static final Pattern BLOCK_DEVICE = Pattern.compile("/dev/(?!drbd|shm/).+|(PART)?(UUID|LABEL)=.+");
+
+    private StorageProblems() {}
+
+    /** Warnings for resources that should run. The others, and what is uncertain, are notes. */
+    public static Stream<Problem> missingDependencies(ClusterState state) {
+        var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
+        return state.resources().values().stream()
+                .flatMap(resource -> implied.missingOf(resource).stream().map(missing -> problem(resource, missing)));
+    }
+
+    private static Problem problem(Resource resource, MissingDependency missing) {
+        return new Problem(
+                Kind.STATE,
+                "dependency " + missing.parent() + " " + missing.child(),
+                resource.wanted() && missing.isCertain() ? Severity.WARNING : Severity.INFO,
+                missing.parent().value(),
+                missing.what(),
+                missing.why(),
+                missing.next());
+    }
+
+    /** Notes for {@code ark doctor}: the disks that a lost node can still write to after the takeover. */
+    public static Stream<Problem> unprotectedDisks(ClusterState state) {
+        var fencing = state.fencing();
+        if (fencing != null && fencing.settings().mode() == FencingMode.BEFORE) {
+            return Stream.empty();
+        }
+        return state.resources().values().stream()
+                .filter(resource -> isUnprotected(state, resource))
+                .map(StorageProblems::unprotected);
+    }
+
+    private static boolean isUnprotected(ClusterState state, Resource resource) {
+        var nodes = resource.priorities().keySet();
+        return ImpliedDependencies.mounts(resource)
+                && nodes.size() > 1
+                && nodes.stream().map(resource::parametersOn).anyMatch(StorageProblems::isUnreservedDisk)
+                && Hierarchies.withDescendants(state, resource.tag()).stream()
+                        .flatMap(tag -> Stream.ofNullable(state.resources().get(tag)))
+                        .noneMatch(needed -> EXCLUSIVE_DISK_KITS.contains(needed.kit()));
+    }
+
+    private static boolean isUnreservedDisk(Map<String, String> parameters) {
+        return BLOCK_DEVICE.matcher(parameters.getOrDefault("device", "")).matches()
+                && !"bind".equals(parameters.get("type"))
+                && !"true".equals(parameters.get("reservation"));
+    }
+
+    private static Problem unprotected(Resource resource) {
+        var tag = resource.tag();
+        var fence = Message.of("ark cluster set fencing KIT --mode before");
+        return new Problem(
+                Kind.STATE,
+                "shared disk " + tag,
+                Severity.INFO,
+                tag.value(),
+                Message.of("the disk of {} has neither a reservation nor fencing before a takeover", tag),
+                Message.of("a node that is paused or cannot unmount it may write while the next owner does"),
+                resource.kit().equals("filesystem")
+                        ? Message.of("ark resource set {} reservation=true --now, or {}", tag, fence)
+                        : fence);
+    }
+}
