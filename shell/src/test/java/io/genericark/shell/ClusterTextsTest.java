@@ -54,7 +54,7 @@ class ClusterTextsTest {
             "InterruptibleObject ",
             "NodeStore the object that was made",
             "ReadinessChecks ",
-            "ResourceRemoval {}, and ",
+            "StoppingService {}",
             "StoreAnswers the store holds",
             "StoreClient the shared object",
             "StoreSession the shared object",

@@ -3,13 +3,17 @@ package io.genericark.shell.view;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
-import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.messages.MessageCatalogue;
 import java.util.List;
+import java.util.Set;
 
 /** What went wrong while a command stopped resources, although it has reached its goal: a forced release, or a killed process. Pure. */
 public final class StopWarnings {
+    /** The numbers of "is OSU", which is a warning if the remove had one, and of a forced release. */
+    private static final Set<String> ABOUT_A_STOP = Set.of("ARK2103", "ARK3104");
+
     private StopWarnings() {}
 
     /**
@@ -27,17 +31,8 @@ public final class StopWarnings {
                 .toList();
         return state.events().stream()
                 .filter(event -> event.index() > index && event.severity() != Severity.INFO)
-                .filter(event -> affected.contains(event.subject()) && isBeforeItsNextStart(state, event))
+                .filter(event -> affected.contains(event.subject()))
+                .filter(event -> ABOUT_A_STOP.contains(MessageCatalogue.numberOf(event.message())))
                 .toList();
-    }
-
-    private static boolean isBeforeItsNextStart(ClusterState state, ClusterEvent event) {
-        var tag = new Tag(event.subject());
-        var placement = state.placementOf(tag);
-        var owner = placement.owner();
-        var runs = placement.phase() == Phase.PLACED
-                && owner != null
-                && state.statusOf(tag, owner).state().inService();
-        return !runs || event.atMillis() <= placement.sinceMillis();
     }
 }

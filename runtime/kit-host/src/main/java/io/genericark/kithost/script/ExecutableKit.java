@@ -13,7 +13,6 @@ import io.genericark.api.LetGoStep;
 import io.genericark.api.NodeCheck;
 import io.genericark.api.Plannable;
 import io.genericark.api.Preflight;
-import io.genericark.api.RecoveryKit;
 import io.genericark.kitclient.protocol.Guess;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.calls.HostContext;
@@ -266,11 +265,6 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
         } else {
             output(action, result);
         }
-    }
-
-    /** Whether a kit is one file that is called with {@code start} and {@code stop}, by its declaration or by default. */
-    public static boolean isInitScript(RecoveryKit kit) {
-        return kit instanceof ExecutableKit executable && executable.verbs.isInitScript();
     }
 
     /** The default of {@code verbs}, for a single script that does not declare them. */

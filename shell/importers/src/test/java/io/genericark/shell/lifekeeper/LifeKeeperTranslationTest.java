@@ -61,7 +61,8 @@ class LifeKeeperTranslationTest {
                 resource create batch --kit batch \\
                   --extend db1:1,db2:10 \\
                   --id 'nightly jobs' \\
-                  --param $'info=port=8080 it\\'s on'
+                  --param $'info=port=8080 it\\'s on' \\
+                  --policy check-after-remove=off
                 resource create ip-10.0.0.7 --kit ip-address \\
                   --extend db1:1,db2:10 \\
                   --param ip=10.0.0.7/22 \\
