@@ -187,7 +187,7 @@ class GuardTest {
         Path steps = directory.resolve("release");
         new ReleaseFiles(steps).write("vip", steps("sh", "-c", "echo vip >> " + ran));
         guard.removeTag("other");
-        assertThat(next(news.removed)).startsWith("other Left"); // by now the guard has seen the steps
+        assertThat(next(news.removed)).isEqualTo("other had nothing to end"); // by now the guard has seen the steps
         Files.delete(steps.resolve("vip.json"));
         assertThat(next(news.notices).what()).startsWith("the release steps of vip had been deleted or damaged");
         assertThat(new ReleaseFiles(steps).read()).containsKey("vip");
