@@ -204,8 +204,8 @@ class Primary(Access):
             if problem := self.set_up_role('commit'):
                 self.ctx.warn(problem)
         self.drop_slots(seen['slots'])
-        if outsiders:
-            self.ctx.warn(outsider_warning(outsiders[0]))
+        if senders.outside_acknowledgers:
+            self.ctx.warn(outsider_warning(senders.outside_acknowledgers[0]))
         told = self.cluster.acknowledgers
         waits = self.waits_for_standbys(seen) and seen['waits'] and seen['names'] == self.acknowledgers() and not outsiders
         # Each WAL sender loads the configuration by itself.

@@ -46,10 +46,8 @@ for pid in $children; do printf '%s ' "$pid"; tr '\0' ' ' < "/proc/$pid/cmdline"
 
 STARTING = 'ark starts PostgreSQL'  # in server.log, before each start
 
-# Prints the end of each log file, as far as it is about the last start. PostgreSQL's first line names its compiler in every language.
-# An audited server logs several lines for each session of the kit.
-LOG_END = f'''for file; do tail -n 500 -- "$file" | tac | sed -E '/^{STARTING}$|PostgreSQL .*, compiled by /Q' |
-  grep -avE 'LOCATION:  |connection (received|auth)|disconnection: ' | head -n 20 | tac; done'''
+# An audited server logs these for each session of the kit.
+CHATTER = ('LOCATION:  ', 'connection received', 'connection auth', 'disconnection: ')
 
 # What the kit's sessions rely on, whatever the server, the database or the role sets.
 SESSION = ' '.join(f'-c {setting}' for setting in [
@@ -155,7 +153,7 @@ class Server(DataDirectory):
 
     def log_end(self) -> str:
         """The last error since its last start, with its detail, or else the last line."""
-        lines = self.as_user('sh', '-c', LOG_END, 'sh', *self.log_files()).stdout.splitlines()
+        lines = [line for file in self.log_files() for line in since_last_start(self.as_user('tail', '-n', '200', '--', file).stdout)[-20:]]
         for line, after in reversed(list(zip(lines, [*lines[1:], '']))):
             is_refused_client = 'FATAL:' in line and ' the database system is ' in line
             if not is_refused_client and any(word in line for word in ('ERROR:', 'FATAL:', 'PANIC:')):
@@ -393,6 +391,13 @@ def row_of(answer: ExecResult) -> tuple[list[str], str]:
     if answer.ok:
         return answer.stdout.rstrip('\n').split('|'), ''
     return [], 'timeout expired' if answer.timed_out else answer.stderr.partition('\n')[0]
+
+
+def since_last_start(log: str) -> list[str]:
+    """PostgreSQL's first line names its compiler in every language."""
+    lines = [line for line in log.splitlines() if not any(words in line for words in CHATTER)]
+    starts = [index for index, line in enumerate(lines) if line == STARTING or ('PostgreSQL ' in line and ', compiled by ' in line)]
+    return lines[starts[-1] + 1:] if starts else lines
 
 
 def control_values(text: str) -> dict[str, str]:

@@ -480,11 +480,11 @@ class PostgresqlCopiesTest extends PostgresqlCopies {
         assertThatThrownBy(() -> b.ask("select an_old_error")).isInstanceOf(IOException.class);
         b.set("logging_collector = on");
         b.set("log_filename = 'all.log'");
-        b.set("max_connections = 20");
         b.die();
+        Files.writeString(b.data.resolve("pg_hba.conf"), "nonsense\n", StandardOpenOption.APPEND);
 
         assertThatThrownBy(b::follow)
-                .hasMessageContaining("max_connections = 20 is a lower setting")
+                .hasMessageContaining("could not load")
                 .hasMessageEndingWith("Next: read " + b.data + "/log/all.log");
 
         Files.writeString(b.data.resolve("postgresql.conf"), "nonsense\n", StandardOpenOption.APPEND);
@@ -538,7 +538,7 @@ class PostgresqlCopiesTest extends PostgresqlCopies {
         assertReplicates(a, b); // it has reconnected by itself
         a.ask("alter role ark_replicator nologin");
 
-        assertThatThrownBy(b::follow).hasMessageContaining("cannot reach the primary");
+        assertThatThrownBy(b::follow).hasMessageContaining("refuses this replica");
         eventually().until(() -> replicable.lead(a.context()).standbys().isEmpty());
         assertThatThrownBy(b::position).hasMessageContaining("timeline 3 before it was told its term");
 
