@@ -4,8 +4,9 @@
 # Patroni documents 20 s as the lowest ttl, and demands loop_wait + 2 * retry_timeout <= ttl.
 if [ "$system" = patroni-short ]; then export TIMING='ttl: 20, loop_wait: 2, retry_timeout: 9,'; fi
 
-export SYNCHRONOUS_MODE=false
-if [ "$REPLICATION" = synchronous ]; then SYNCHRONOUS_MODE=true; fi
+export SYNCHRONOUS_MODE=false STRICT_MODE=false
+if [ "$REPLICATION" != asynchronous ]; then SYNCHRONOUS_MODE=true; fi
+if [ "$REPLICATION" = strict ]; then STRICT_MODE=true; fi
 
 start_machine() { boot "$1" "$HERE/patroni-node"; }
 patronictl_on() { on "$1" patronictl -c "$RUN/disk.n$1/patroni.yml" "${@:2}"; }
