@@ -37,14 +37,14 @@ CIPHER = 'openssl enc -aes-256-cbc -pbkdf2 -pass env:COPY_KEY'
 
 # $1 is the kit's directory, $2 the log, $3 the data directory and $4 the socket. The file ark-copied ends a backup that has succeeded.
 SEND = rf'''
-cd "$1"; exec > "$2" 2>&1; ulimit -n hard; : > ark-copied
-{{ mariadb-backup --no-defaults --backup --stream=xbstream --datadir="$3" --socket="$4" --user="$(id -un)" --target-dir="$1" --tmpdir="$1" &&
+cd "$1"; exec > "$2" 2>&1; ulimit -n hard; export TMPDIR=$1; : > ark-copied
+{{ mariadb-backup --no-defaults --backup --stream=xbstream --datadir="$3" --socket="$4" --user="$(id -un)" --target-dir="$1" &&
   mbstream -c ark-copied; }} | {CIPHER} | perl -e "${{@:5}}" &
 '''
 
 # $1 is the new data directory. Prints the file and offset of the primary's binary log at which the copy ends.
 RECEIVE = rf'''
-mkdir -m 700 "$1"; cd "$1"; ulimit -n hard
+mkdir -m 700 "$1"; cd "$1"; ulimit -n hard; export TMPDIR=$1 # that of the node may be closed to this user
 perl -e "${{@:2}}" | {CIPHER} -d | mbstream -x
 [ -e ark-copied ] || {{ echo 'the backup has failed' >&2; exit 1; }}
 log=$(mariadb-backup --defaults-file="$1/backup-my.cnf" --prepare --target-dir="$1" 2>&1) || {{ tail -n 3 <<< "$log" | paste -s >&2; exit 1; }}
