@@ -231,6 +231,14 @@ process_name() {
   printf 'process %d (%s)' "$1" "$name"
 }
 
+# A job that keeps starting new users is found by their parent. Prints nothing if that is init, or unknown.
+parent_of() {
+  local key value
+  while read -r key value; do
+    [[ $key = PPid: && $value -gt 1 ]] && printf ',%d' "$value"
+  done 2>/dev/null <"/proc/$1/status"
+}
+
 # After find_scope: sets holders to a description of them, and next to the command that removes the first.
 describe_holders() {
   local each id count=0
@@ -240,7 +248,7 @@ describe_holders() {
   find_users
   for each in "${swaps[@]}"; do add_holder "$each is swap space" "swapoff ${each@Q}"; done
   for each in "${loops[@]}"; do add_holder "the loop device $each has a file on it" "lsblk $each"; done
-  for each in "${pids[@]}"; do add_holder "$(process_name "$each") uses it" "ps -fp $each"; done
+  for each in "${pids[@]}"; do add_holder "$(process_name "$each") uses it" "ps -fp $each$(parent_of "$each")"; done
   for each in "${views[@]}"; do
     find_held "$each"
     for id in "${held[@]}"; do

@@ -37,7 +37,9 @@ unmount_in() {
     how=()
     is_remote "${kinds[id]}" && how=(-i "${force[@]}")
     [ "$1" = self ] || how=(-i -n "${how[@]}")
-    in_view "$1" "${points[id]}" umount "${how[@]}" && read_table "$1"
+    in_view "$1" "${points[id]}" umount "${how[@]}" || continue
+    [ "$1" != self ] || vacated[${points[id]}]=1
+    read_table "$1"
   done
 }
 
@@ -46,16 +48,33 @@ unmount_in() {
 # while a namespace has something else mounted there.
 replace_directory() {
   local pid id
-  find_mount "$directory" && return
+  find_mount "$1" && return
   for pid in "${!residents[@]}"; do
     find_held "$pid"
     for id in "${!points[@]}"; do
-      [[ ${points[id]} = "$directory" && " ${held[*]} " != *" $id "* ]] && return
+      [[ ${points[id]} = "$1" && " ${held[*]} " != *" $id "* ]] && return
     done
   done
   # shellcheck disable=SC2016
   within 5 bash -c '[ -z "$(ls -A -- "$0")" ] && twin=$(mktemp -d -- "$0.XXXXXX") || exit
-    cp -aT -- "$0" "$twin" && mv -T -- "$twin" "$0" || rmdir -- "$twin"' "$directory"
+    cp -aT -- "$0" "$twin" && mv -T -- "$twin" "$0" || rmdir -- "$twin"' "$1"
+}
+
+# The resource's own directory, and each other one that this release has unmounted.
+replace_directories() {
+  local path
+  for path in "${!vacated[@]}"; do replace_directory "$path"; done
+}
+
+# Without a disk to open, idle copies do not delay the release. But those of a bind mount would hold the disk of its source.
+remove_idle_copies() {
+  local each left_over=false
+  for each in "${views[@]:1}"; do
+    unmount_in "$each"
+    find_held "$each"
+    ((${#held[@]} == 0)) || left_over=true
+  done
+  ! $left_over || replace_directories
 }
 
 is_released() {
@@ -101,7 +120,8 @@ explain() {
 # release GRACE PATIENCE DEADLINE, in seconds: users are killed after the grace, and it gives up after the patience. A program that
 # waits for the disk may go on until the deadline; 0 is none. Sets problem and fails if something is left.
 release() {
-  local start=$SECONDS deadline=$(($3 == 0 ? 0 : SECONDS + $3)) round=0 signal=TERM force=() why='' each
+  local start=$SECONDS deadline=$(($3 == 0 ? 0 : SECONDS + $3)) round=0 signal=TERM force=() why=''
+  local -A vacated=(["$directory"]=1)
   mkdir -p "$run_directory" || exit 1
   if [ "$claim" = refused ]; then
     is_released || { explain && return 1; }
@@ -115,10 +135,10 @@ release() {
     ((round < 2)) || sleep 0.1
     ((SECONDS - start <= $1)) || signal=KILL
     ((SECONDS - start <= $1 + 1)) || force=(-f)
-    [ "$scope" = disk ] && ((round > 0 && ${#pids[@]} == 0)) && replace_directory
+    [ "$scope" = disk ] && ((round > 0 && ${#pids[@]} == 0)) && replace_directories
     release_round
     round=$((round + 1))
   done
-  [ "$scope" = disk ] || for each in "${views[@]:1}"; do unmount_in "$each"; done # idle copies; one that stays writes nothing
+  [ "$scope" = disk ] || remove_idle_copies
   return 0
 }

@@ -149,6 +149,23 @@ class FilesystemReleaseTest extends FilesystemFixture {
         assertThat(DiskHolder.wasRunning(user)).isTrue();
     }
 
+    @Test
+    void aRootlessContainerLosesItsCopiesOfBindMountsToo() throws Exception {
+        succeeds(data, "restore");
+        machine.run("mkdir \"$1/www\"", directory);
+        KitFiles bind = resource("www", directory.resolve("www"), scratch.resolve("www"))
+                .with("type", "bind");
+        succeeds(bind, "restore");
+        DiskHolder.BIND_MOUNT.start(machine, directory, scratch);
+        Process container = DiskHolder.USER_NAMESPACE.start(machine, directory, scratch);
+
+        succeeds(bind, "remove");
+        succeeds(data, "remove");
+
+        assertThat(disk.isMounted()).isFalse();
+        assertThat(DiskHolder.wasRunning(container)).isTrue();
+    }
+
     /** As {@code /dev} in a chroot. An unmount there would propagate to the original. */
     @Test
     void aTreeThatIsBoundBelowItKeepsItsOriginal() throws Exception {
