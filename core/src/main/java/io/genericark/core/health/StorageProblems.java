@@ -2,6 +2,7 @@ package io.genericark.core.health;
 
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.ImpliedDependencies;
 import io.genericark.core.resource.MissingDependency;
@@ -9,7 +10,9 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.Hierarchies;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +31,16 @@ public final class StorageProblems {
         var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
         return state.resources().values().stream()
                 .flatMap(resource -> implied.missingOf(resource).stream().map(missing -> problem(resource, missing)));
+    }
+
+    /** The first dependency that one of these resources certainly lacks. */
+    public static Optional<MissingDependency> firstMissing(ClusterState state, Collection<Tag> tags) {
+        var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
+        return tags.stream()
+                .flatMap(tag -> Stream.ofNullable(state.resources().get(tag)))
+                .flatMap(resource -> implied.missingOf(resource).stream())
+                .filter(MissingDependency::isCertain)
+                .findFirst();
     }
 
     private static Problem problem(Resource resource, MissingDependency missing) {

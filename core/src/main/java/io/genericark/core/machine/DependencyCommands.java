@@ -1,6 +1,5 @@
 package io.genericark.core.machine;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
@@ -10,15 +9,12 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Dependency;
 import io.genericark.core.resource.DesiredState;
-import io.genericark.core.resource.ImpliedDependencies;
-import io.genericark.core.resource.MissingDependency;
 import io.genericark.core.rules.AutomaticSwitchback;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.ColocationConstraints;
 import io.genericark.core.rules.DataCommands;
 import io.genericark.core.rules.ResourceCommands;
 import io.genericark.core.rules.UnreleasedResources;
-import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.Objects;
@@ -162,26 +158,6 @@ final class DependencyCommands {
                             owner);
                 }
             }
-        }
-    }
-
-    /** Before a resource and what it needs are started. What is in service already only has a problem. */
-    static void requireImplied(ClusterTransaction tx, Tag started) {
-        var state = tx.state();
-        if (!state.has(Feature.IMPLIED_DEPENDENCIES)) {
-            return;
-        }
-        var implied = new ImpliedDependencies(state.resources().values(), state.dependencies());
-        var missing = Hierarchies.withDescendants(state, started).stream()
-                .map(tag -> ResourceCommands.known(tx, tag))
-                .filter(resource -> !resource.wanted())
-                .flatMap(resource -> implied.missingOf(resource).stream())
-                .filter(MissingDependency::isCertain)
-                .findFirst();
-        if (missing.isPresent()) {
-            var first = missing.get();
-            throw RejectedException.because(
-                    "{}. Next: {}", Message.of("{}: {}", first.what(), first.why()), first.next());
         }
     }
 

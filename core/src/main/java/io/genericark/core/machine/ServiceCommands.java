@@ -45,9 +45,6 @@ final class ServiceCommands {
                         c.on());
             }
         }
-        if (c.overlook() == KitOverride.NOTHING) {
-            DependencyCommands.requireImplied(tx, c.tag());
-        }
         for (var tag : Hierarchies.withDescendants(tx.state(), c.tag())) {
             tx.resource(ResourceCommands.known(tx, tag).with(DesiredState.IN_SERVICE));
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the dependencies that parameters imply: a resource that names a path needs the resource that mounts the file system of that
- * path, on each node that both are extended to. Pure, and part of the replicated rules.
+ * path, on each node that both are extended to. Pure.
  *
  * <p>A kit declares a path by the name of its parameter, which ends in {@code dir}, {@code directory} or {@code directories}.
  */

@@ -106,9 +106,6 @@ public enum Feature {
 
     /** A pushed kit may have 160 KiB instead of 128. */
     LARGER_KITS(8),
-
-    /** A start is refused if a resource lacks a dependency that its parameters imply. */
-    IMPLIED_DEPENDENCIES(8),
     ;
 
     private final int level;

@@ -7,7 +7,6 @@ import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
-import io.genericark.core.kit.KitOverride;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
@@ -15,7 +14,6 @@ import io.genericark.core.state.NodeRole;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +31,6 @@ class StorageProblemsTest {
         var voters = new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, C, NodeRole.VOTER));
         apply(new Command.Form("test", Timing.DEFAULT, voters));
         voters.keySet().forEach(node -> apply(new Command.Join(node, 1)));
-        apply(new Command.FinishUpgrade(7, new TreeSet<>()));
         create("outer", "filesystem", "device=/dev/sdb directory=/srv/db/");
     }
 
@@ -46,14 +43,14 @@ class StorageProblemsTest {
             nfs-server               | directories=/home,/srv/db/export                | directories names /srv/db/export
             ocf:heartbeat:mysql      | config=/srv/db/my.cnf datadir=/srv/db/mysql     | datadir names /srv/db/mysql
             """)
-    void aStartIsRefusedUntilTheDependencyExists(String kit, String parameters, String named) {
-        upgrade();
+    void aDependencyIsMissingUntilItExists(String kit, String parameters, String named) {
         create("user", kit, parameters);
         create("app", "group", "");
         depend("app", "user");
         depend("app", "outer");
 
-        assertThat(refusal(new Command.Restore(new Tag("app"), null)))
+        assertThat(StorageProblems.firstMissing(state, List.of(new Tag("app"), USER, OUTER)))
+                .map(missing -> missing.what() + ": " + missing.why() + ". Next: " + missing.next())
                 .contains("user lacks a dependency on outer: its parameter " + named
                         + ", which is on that file system. Next: ark resource depend user outer");
         assertThat(problems()).isEmpty();
@@ -64,28 +61,16 @@ class StorageProblemsTest {
     }
 
     @Test
-    void whatAnEarlierVersionHasStartedIsAProblemAndKeepsRunning() {
+    void whatIsStartedAllTheSameHasAProblem() {
         create("user", "filesystem", "device=/dev/sdc directory=/srv/db/logs");
+
         apply(new Command.Restore(USER, null));
-        upgrade();
 
         assertThat(problems()).singleElement().asString().endsWith("Next: ark resource depend user outer");
-        apply(new Command.Restore(USER, null));
-    }
-
-    @Test
-    void forceStartsItAllTheSame() {
-        upgrade();
-        create("user", "copy", "remote-directory=/srv/db");
-
-        apply(new Command.Restore(USER, null, KitOverride.KITS));
-
-        assertThat(problems()).hasSize(1);
     }
 
     @Test
     void aValueThatOnlyLooksLikeAPathIsANote() {
-        upgrade();
         create("user", "http", "health=/srv/db/alive");
 
         apply(new Command.Restore(USER, null));
@@ -162,10 +147,6 @@ class StorageProblemsTest {
                 .toList();
     }
 
-    private void upgrade() {
-        apply(new Command.FinishUpgrade(8, new TreeSet<>()));
-    }
-
     private void create(String tag, String kit, String parameters) {
         apply(new Command.CreateResource(resource(tag, kit, parameters)));
     }
@@ -182,11 +163,6 @@ class StorageProblemsTest {
 
     private void depend(String parent, String child) {
         apply(new Command.Depend(new Tag(parent), new Tag(child)));
-    }
-
-    private String refusal(Command command) {
-        return String.valueOf(ClusterMachine.apply(state, state.index() + 1, new Submission(command, "root", 1_000))
-                .refusal());
     }
 
     private void apply(Command command) {

@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.health.StorageProblems;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
@@ -37,6 +38,8 @@ public record Impact(Kind kind, Tag service) {
         OLD_COPY,
         /** Its maintenance ends, and it is checked and recovered with parameters that have been replaced since its start. */
         OLD_PARAMETERS,
+        /** It starts without a dependency that its parameters imply. */
+        UNORDERED,
         /** It stops on its node, and starts on another one. */
         MOVES,
         /** It runs, and no other node could take it over any more. */
@@ -81,6 +84,15 @@ public record Impact(Kind kind, Tag service) {
                 .anyMatch(tag -> !owner.equals(before.placementOf(tag).owner())
                         && DataCommands.obstacle(before, Hierarchies.of(before, tag), owner) != null)) {
             kinds.add(Kind.OLD_COPY);
+        }
+        if (!owner.equals(before.placementOf(hierarchy.key()).owner())
+                && StorageProblems.firstMissing(
+                                after,
+                                hierarchy.members().stream()
+                                        .filter(tag -> isWanted(after, tag))
+                                        .toList())
+                        .isPresent()) {
+            kinds.add(Kind.UNORDERED);
         }
         var restoredWith = after.placementOf(hierarchy.key()).restoredWith();
         if (running.stream()
@@ -162,7 +174,7 @@ public record Impact(Kind kind, Tag service) {
 
     /** True when an operator should be asked first. */
     public boolean isSevere() {
-        return endsService() || kind == Kind.OLD_COPY || kind == Kind.OLD_PARAMETERS;
+        return endsService() || kind == Kind.OLD_COPY || kind == Kind.OLD_PARAMETERS || kind == Kind.UNORDERED;
     }
 
     /** What happens, and what avoids it. */
@@ -183,6 +195,10 @@ public record Impact(Kind kind, Tag service) {
                         "{} will be checked and recovered with the parameters of its last start. If you have applied the new ones by"
                                 + " hand, that starts a second copy. Next: stop it by hand, then: ark resource restart {}",
                         service,
+                        service);
+            case UNORDERED ->
+                Message.of(
+                        "this starts {} although a dependency is missing, so it may fail or use the wrong disk. Next: ark status",
                         service);
             case MOVES -> Message.of("this interrupts {}, which moves to another node", service);
             case NO_QUORUM ->

@@ -56,6 +56,9 @@ public final class DefinitionFile {
     private static final Set<String> WAITING =
             Set.of("resource start", "resource stop", "kit push", "node drain", "resource set", "cluster set");
 
+    /** A definition says only that a node is drained or a resource runs. The plan warns of what that does. */
+    private static final Set<String> UNCONDITIONAL = Set.of("node drain", "resource start");
+
     private final InMemoryKits kits;
     private final String name;
     private final StringWriter err = new StringWriter();
@@ -128,8 +131,8 @@ public final class DefinitionFile {
     static List<String> words(String name, ScriptLines.ScriptLine line, String text) {
         try {
             var words = new ArrayList<>(Alias.respell(Words.of(text)));
-            if (name(words).equals("node drain")) {
-                // a definition says only that the node is drained; its name stays the third word
+            if (UNCONDITIONAL.contains(name(words))) {
+                // the name of the node or resource stays the third word
                 words.remove("--force");
                 words.add("--force");
             }

@@ -1,16 +1,21 @@
 package io.genericark.shell.command.resource;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.Restore;
+import io.genericark.core.health.StorageProblems;
 import io.genericark.core.health.TrackingProblems;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.NodeNames;
 import io.genericark.shell.command.completion.TagNames;
+import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.Progress;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +43,9 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
 
     @Override
     public Integer call() throws InterruptedException {
+        if (!force) {
+            requireDependencies(snapshot().state());
+        }
         var kitOverride = force ? KitOverride.KITS : KitOverride.NOTHING;
         var code = submitter()
                 .service(new Restore(tag, on, kitOverride), wait, snapshot -> Progress.toService(snapshot, tag, on));
@@ -52,5 +60,18 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
                     tag);
         }
         return code;
+    }
+
+    /** The cluster accepts such a start, so that a backup or a definition of an earlier version still applies. */
+    private void requireDependencies(ClusterState state) {
+        var started = state.resources().values().stream()
+                .filter(resource -> !resource.wanted())
+                .map(Resource::tag)
+                .filter(Hierarchies.withDescendants(state, tag)::contains)
+                .toList();
+        StorageProblems.firstMissing(state, started).ifPresent(missing -> {
+            throw Exit.REFUSED.failure(
+                    "{}. Next: {}", Message.of("{}: {}", missing.what(), missing.why()), missing.next());
+        });
     }
 }
