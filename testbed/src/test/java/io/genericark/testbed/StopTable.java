@@ -97,9 +97,7 @@ final class StopTable implements AutoCloseable {
     }
 
     private End expected(Kind kind, Fault fault) {
-        if (kind == Kind.OCF && (fault == Fault.STOP_FAILS || fault == Fault.SICK_AND_STOP_FAILS)) {
-            return End.BLOCKS; // its stop is its release step too, and may have had more to do than to end processes
-        } else if (isTracked(kind)) {
+        if (isTracked(kind)) {
             var hasSteps =
                     List.of(Kind.CONTAINER, Kind.MOUNT, Kind.INIT, Kind.OCF).contains(kind);
             return fault == Fault.RESTART_BY_HAND && !hasSteps ? End.WARNED : End.MOVES;
@@ -249,7 +247,7 @@ final class StopTable implements AutoCloseable {
                 }
                 case BLOCKS -> {
                     eventually().until(() -> isInServiceOnB() || isBlocked());
-                    assertThat(List.of(lab.runs(tag, A), lab.runs(tag, B))).containsExactly(kind != Kind.OCF, false);
+                    assertThat(List.of(lab.runs(tag, A), lab.runs(tag, B))).containsExactly(true, false);
                 }
                 case STAYS -> {
                     eventually().until(() -> lab.runs(tag, A));

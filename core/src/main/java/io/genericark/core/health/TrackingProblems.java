@@ -55,7 +55,7 @@ public final class TrackingProblems {
         var tracking = state.trackingOf(tag);
         var isDecided = tracking.isDecided(resource.policy().checkAfterRemove());
         return Stream.of(
-                        tracking.isKnown() && !tracking.isTracked() && !isDecided
+                        tracking.isKnown() && !tracking.isTracked() && !tracking.hasEscaped() && !isDecided
                                 ? Optional.of(untracked(resource, tracking))
                                 : Optional.<Problem>empty(),
                         unproven(resource, tracking.whenStopped()).filter(_ -> !isDecided))

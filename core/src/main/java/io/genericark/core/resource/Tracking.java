@@ -51,8 +51,9 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
         return processes != Processes.UNKNOWN;
     }
 
+    /** Those that the resource has outlived do not count: their end says nothing about it. */
     public boolean hasSeenProcesses() {
-        return processes == Processes.SEEN || processes == Processes.ENDED_EARLY || processes == Processes.OUTLIVED;
+        return processes == Processes.SEEN || processes == Processes.ENDED_EARLY;
     }
 
     /** Whether ark can stop the resource without its kit. */

@@ -76,7 +76,7 @@ public final class ProcessTable {
                     files.add(name);
                 }
             } catch (IOException endedOrClosed) {
-                continue;
+                // then it writes to no file there
             }
         }
         return files;

@@ -274,6 +274,7 @@ public final class ResourceReconciler {
     }
 
     private static void report(NodeStep step, Hierarchy hierarchy, Placement placement) {
+        var isWarningUnlogged = false;
         for (var tag : hierarchy.members()) {
             var known = step.cluster.statusOf(tag, step.self);
             var local = step.local(tag);
@@ -293,6 +294,7 @@ public final class ResourceReconciler {
                     || !StoredText.standsFor(known.note(), note.text())
                     || (tracking.isKnown() && !tracking.equals(step.cluster.trackingOf(tag)));
             if (changed && !isGivenUp(step, tag, placement)) {
+                isWarningUnlogged |= !local.note().isEmpty();
                 step.ask(new Command.Report(
                         step.self,
                         step.incarnation,
@@ -306,7 +308,8 @@ public final class ResourceReconciler {
         }
         RestoredParameters.report(step, hierarchy, placement);
         var allOut = hierarchy.members().stream().allMatch(t -> step.local(t).isOut());
-        if (placement.phase() == Phase.RELEASING && allOut) {
+        // Proposals may overtake each other, and a report that comes after the release is ignored.
+        if (placement.phase() == Phase.RELEASING && allOut && !isWarningUnlogged) {
             step.ask(new Command.Released(step.self, step.incarnation, placement.epoch(), hierarchy.key()));
         }
         forgetFailuresWhenStable(step, hierarchy, placement);

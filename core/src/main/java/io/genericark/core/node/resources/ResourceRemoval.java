@@ -38,7 +38,7 @@ public final class ResourceRemoval {
                     step.locals.put(resource.tag(), StoppingService.confirmed(step, resource, local));
                 } else if (parentsOut
                         && !UnprotectedStop.isIntended(step)
-                        && (step.hasReached(blocked.nextRemoveNanos()) || isAskedAgain(step, resource.tag()))) {
+                        && (step.hasReached(blocked.nextRemoveNanos()) || isAskedAgain(step, resource))) {
                     StoppingService.drive(step, resource, local, placement);
                 }
             }
@@ -74,12 +74,16 @@ public final class ResourceRemoval {
         }
     }
 
-    /** True in the step in which this node applies a new request of an operator. */
-    private static boolean isAskedAgain(NodeStep step, Tag tag) {
+    /** True in the step in which this node applies a new request of an operator, or a new decision on the check. */
+    private static boolean isAskedAgain(NodeStep step, Resource resource) {
+        var tag = resource.tag();
         var before = step.before.cluster();
-        return before.resources().containsKey(tag)
-                && step.cluster.placementOf(tag).release().asked()
-                        > before.placementOf(tag).release().asked();
+        var earlier = before.resources().get(tag);
+        return earlier != null
+                && (step.cluster.placementOf(tag).release().asked()
+                                > before.placementOf(tag).release().asked()
+                        || earlier.policy().checkAfterRemove()
+                                != resource.policy().checkAfterRemove());
     }
 
     /**

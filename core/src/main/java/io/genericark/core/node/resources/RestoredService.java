@@ -17,7 +17,7 @@ import io.genericark.core.resource.Tracking;
  * <pre>
  * the check finds it in service, or cannot tell    In
  * it finds it not in service, or gets no answer    checked again shortly, until the time of the restore is over; then Failed or Silent
- * it fails, and the restore's processes have ended  Failed at once
+ * it fails, and the restore's processes have ended  Failed at once, unless it has run without any before
  * it cannot tell after a check that failed         the same: nothing shows that this has changed
  * </pre>
  */
@@ -55,7 +55,8 @@ final class RestoredService {
         var checks = silent ? local.streak().withoutAnswer(0) : local.streak().withFailure(0);
         var enough = !silent || checks.unanswered() >= resource.policy().unansweredToAct();
         var hasEnded = result.outcome() == ActionResult.Outcome.FAILED
-                && result.tracking().processes() == Tracking.Processes.ENDED_EARLY;
+                && result.tracking().processes() == Tracking.Processes.ENDED_EARLY
+                && !mayRunWithoutProcesses(step, resource);
         if (!hasEnded && (step.now < restored.untilNanos() || !enough)) {
             var reason = restored.reason().isEmpty()
                     ? "restore reported success, but quickCheck does not confirm it yet: " + result.reason()
@@ -70,6 +71,12 @@ final class RestoredService {
         var warning = restored.warning().isEmpty() ? "" : " and warned: " + restored.warning();
         return local.failed(
                 Action.RESTORE, "it reported success" + warning + ", but quickCheck fails: " + result.reason());
+    }
+
+    /** If it has been in service, and not by processes that ark saw, those of a start may only ask another program to start it. */
+    private static boolean mayRunWithoutProcesses(NodeStep step, Resource resource) {
+        var last = step.cluster.lastOwners().get(resource.tag());
+        return last != null && !last.tracking().hasSeenProcesses();
     }
 
     private static long pauseNanos(CheckStreak checks) {

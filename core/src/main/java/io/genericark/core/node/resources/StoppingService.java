@@ -157,14 +157,16 @@ final class StoppingService {
     }
 
     private static LocalResource release(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var why = stop.progress().remove() == Remove.FAILED ? stop.reason() : unconfirmed(resource, stop.progress());
+        var why = stop.progress().remove() == Remove.FAILED
+                ? stop.reason()
+                : unconfirmed(resource, local, stop.progress());
         step.note(Severity.ERROR, "{}; removing it by force", Message.unstructured(why));
         step.emit(new Effect.ForceRemove(resource.tag(), why));
         return local.with(stop.with(stop.progress().with(Release.RUNNING)).because(why));
     }
 
     private static LocalResource block(NodeStep step, Resource resource, LocalResource local, Stopping stop) {
-        var why = whyBlocked(resource, stop);
+        var why = whyBlocked(resource, local, stop);
         step.note(
                 Severity.ERROR,
                 "{}. Next: {}",
@@ -174,12 +176,12 @@ final class StoppingService {
         return local.withAttempts(earlier).blocked(step.now + Placement.pauseMillis(earlier) * 1_000_000, why);
     }
 
-    private static String whyBlocked(Resource resource, Stopping stop) {
+    private static String whyBlocked(Resource resource, LocalResource local, Stopping stop) {
         var progress = stop.progress();
         if (progress.release() == Release.FAILED) {
             return stop.reason();
         } else if (progress.remove() == Remove.SUCCEEDED) {
-            return unconfirmed(resource, progress);
+            return unconfirmed(resource, local, progress);
         }
         return stop.reason()
                 + (progress.after() == Probe.HEALTHY
@@ -188,7 +190,12 @@ final class StoppingService {
     }
 
     /** Why a remove that has reported success does not count. */
-    private static String unconfirmed(Resource resource, StopProgress progress) {
+    private static String unconfirmed(Resource resource, LocalResource local, StopProgress progress) {
+        if (progress.after() == Probe.HEALTHY && local.tracking().hasEscaped()) {
+            return failure(
+                    resource,
+                    "it reported success, but quickCheck still finds the service running, which may have been restarted by hand");
+        }
         return failure(
                 resource,
                 progress.after() == Probe.HEALTHY
