@@ -107,6 +107,8 @@ final class CommandTable {
             new Row(Command.ReportReplication.class, "ReportReplication", 6),
             new Row(Command.RebuildCopy.class, "RebuildCopy", 6),
             new Row(Command.CopyRebuilt.class, "CopyRebuilt", 6),
+            new Row(Command.RestartCopy.class, "RestartCopy", 8),
+            new Row(Command.CopyRestarted.class, "CopyRestarted", 8),
             new Row(Command.Report.class, "Report", 4),
             new Row(Command.ReportParameters.class, "ReportParameters", 4),
             new Row(Command.ReportBlocked.class, "ReportBlocked", 4),

@@ -19,6 +19,7 @@ import io.genericark.core.history.OperationId;
 import io.genericark.core.history.Route;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlannedMove;
+import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Replication;
@@ -207,6 +208,10 @@ final class CoreModule extends SimpleModule {
         @JsonSetter(nulls = Nulls.SET)
         @Nullable
         Election election();
+
+        @JsonSetter(nulls = Nulls.SET)
+        @Nullable
+        CopyRestart restart();
     }
 
     /** Changes that are null when none is unfinished. */

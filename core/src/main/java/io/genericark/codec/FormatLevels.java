@@ -13,6 +13,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.placement.PlacementPolicies;
 import io.genericark.core.placement.PlacementRules;
+import io.genericark.core.replication.Replication;
 import io.genericark.core.replication.Standby;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
@@ -75,6 +76,7 @@ public final class FormatLevels {
             new NewProperty(6, ClusterNode.class, "health", NodeHealth.NONE),
             new NewProperty(5, ClusterState.class, "data", new TreeMap<>()),
             new NewProperty(6, ClusterState.class, "replication", new TreeMap<>()),
+            new NewProperty(8, Replication.class, "restart", null),
             new NewProperty(7, Standby.class, "applied", Standby.UNKNOWN_OFFSET),
             new NewProperty(7, Standby.class, "replay", Standby.Replay.NORMAL),
             new NewProperty(6, ClusterState.class, "lastOwners", new TreeMap<>()),

@@ -223,7 +223,7 @@ final class CommandText {
                 var n = living(w);
                 yield new Command.TryAgain(n.node, n.incarnation, epoch(w), tag(w), Math.toIntExact(number(w)));
             }
-            default -> null;
+            default -> ReplicationText.read(verb, w);
         };
     }
 
@@ -395,12 +395,12 @@ final class CommandText {
         throw w.wrong("no action " + word);
     }
 
-    private static long epoch(Words w) {
+    static long epoch(Words w) {
         w.expect("epoch");
         return Long.parseLong(w.next());
     }
 
-    private static long number(Words w) {
+    static long number(Words w) {
         return Long.parseLong(w.next().substring(1));
     }
 

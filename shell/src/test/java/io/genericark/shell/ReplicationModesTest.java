@@ -80,6 +80,23 @@ class ReplicationModesTest extends WithWebService {
     }
 
     @Test
+    void aRestartOfAllCopiesThatCouldNotFinishRestartsNothing() {
+        runAlone("synchronous");
+        var before = cluster.state().index();
+
+        assertThat(List.of(
+                        ark("data restart d --yes"),
+                        ark("data restart d --to node-b --yes"),
+                        ark("data restart web --yes")))
+                .allSatisfy(ran -> assertThat(ran.code()).as(ran.err()).isEqualTo(Exit.REFUSED.code()))
+                .satisfiesExactly(
+                        ran -> assertThat(ran.err()).contains("its copy of d does not follow the primary"),
+                        ran -> assertThat(ran.err()).contains("node-b is the primary of d"),
+                        ran -> assertThat(ran.err()).contains("web has no replication policy"));
+        assertThat(cluster.state().index()).isEqualTo(before);
+    }
+
+    @Test
     void whatAKitAdvisesIsNotFollowedByOtherAdvice() {
         runAlone("synchronous");
         var epoch = cluster.state().placementOf(D).epoch();

@@ -114,6 +114,19 @@ final class NamespaceCluster implements AutoCloseable {
         return all;
     }
 
+    /** Runs the commands as this user on the node's machine, with the environment of a login. */
+    void run(NodeId id, String user, String commands) throws IOException, InterruptedException {
+        var init = node(id).process().children().findFirst().orElseThrow();
+        var command = new ArrayList<>(
+                List.of("nsenter", "--target", Long.toString(init.pid()), "--net", "--ipc", "--pid", "--mount"));
+        command.addAll(List.of(
+                "setpriv", "--reuid", user, "--regid", user, "--init-groups", "--reset-env", "bash", "-ec", commands));
+        var said = Debian.run(300, command);
+        if (!said.ok()) {
+            throw new IOException("as %s on %s: %s%s".formatted(user, id, commands, said.text()));
+        }
+    }
+
     /** Its link goes down, and all of its processes end at once. */
     void powerOff(NodeId id) throws IOException, InterruptedException {
         ip(name, "link set " + id + " down");

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,98 @@ class PostgresqlGuideIT {
         });
     }
 
+    /** With {@code -Dark.newerPostgresql=DIRECTORY}, the upgrade leads to those programs. Otherwise it leads from 15 to 15. */
+    @Test
+    void theDatabaseOfTheSetUpIsBackedUpRestoredAndUpgraded() throws Exception {
+        Debian.need(Path.of("/usr/bin/pgbackrest"), "pgbackrest");
+        var guide = PageCommands.of(GUIDE);
+        run(cluster -> {
+            var _ = setUp(cluster);
+            var primary = backUp(cluster, guide.between("## Back up", "\n## ").blocks());
+            sql(cluster, VIP, 5432, "create table t (n int); insert into t values (1)");
+            // pgBackRest needs a backup that has ended in an earlier second.
+            sql(cluster, VIP, 5432, "select pg_sleep_until(date_trunc('second', now()) + interval '1 s')");
+            var target = sql(cluster, VIP, 5432, "select clock_timestamp()");
+            sql(cluster, VIP, 5432, "insert into t values (-1)");
+            cluster.run(primary, "postgres", "pgbackrest --stanza=pg check");
+
+            var restore = new PageCommands(guide.text().replace("2027-01-31 09:30:00+00", target));
+            replaceData(cluster, restore.between("## Restore to a point in time", "\n## "));
+            assertThat(sql(cluster, VIP, 5432, "update t set n = 2 returning n"))
+                    .isEqualTo("2");
+
+            var newer = System.getProperty("ark.newerPostgresql", PostgresServers.PROGRAMS.toString());
+            var upgrade = new PageCommands(guide.text().replace("/usr/lib/postgresql/18/bin", newer));
+            replaceData(cluster, upgrade.between("## Upgrade PostgreSQL", "\n## "), "bin-directory=" + newer);
+            for (var node : ScriptCluster.NODES) {
+                assertThat(sql(cluster, NamespaceCluster.address(node), 5432, "select n from t"))
+                        .isEqualTo("2");
+            }
+        });
+    }
+
+    /** Returns the primary's node. */
+    private NodeId backUp(NamespaceCluster cluster, List<PageCommands.Block> blocks) throws Exception {
+        var repository = Files.createDirectory(root.resolve("mnt"));
+        var configuration =
+                Files.writeString(root.resolve("pgbackrest.conf"), blocks.get(0).text());
+        for (var node : ScriptCluster.NODES) { // the mounts are those of the node's own namespace
+            cluster.run(node, "root", """
+                    mount --bind %s /mnt; install -d -o postgres /mnt/backup; mount --bind %s /etc/pgbackrest.conf
+                    mount -t tmpfs -o mode=1777 tmpfs /var/log/pgbackrest""".formatted(repository, configuration));
+            Files.writeString(
+                    cluster.file(node, "/srv/pg/data/postgresql.conf"),
+                    blocks.get(1).text(),
+                    StandardOpenOption.APPEND);
+        }
+        ark(cluster, blocks.get(2).text().strip() + " --yes");
+        var primary = Objects.requireNonNull(
+                cluster.node(B).snapshot().state().placementOf(PG).owner());
+        cluster.run(primary, blocks.get(3).user(), blocks.get(3).text());
+        return primary;
+    }
+
+    /** The steps of a section that stops the database, works on every node, then on node-a, and starts from that copy. */
+    private void replaceData(NamespaceCluster cluster, PageCommands section, String... parameters) throws Exception {
+        var blocks = section.blocks();
+        ark(cluster, "ark resource stop pg --yes");
+        for (var node : ScriptCluster.NODES) {
+            eventually().until(() -> !Files.exists(cluster.file(node, "/srv/pg/data/postmaster.pid")));
+            cluster.run(node, blocks.get(0).user(), blocks.get(0).text());
+        }
+        cluster.run(A, blocks.get(1).user(), blocks.get(1).text());
+        for (var parameter : parameters) {
+            ark(cluster, "ark resource set pg --yes " + parameter);
+        }
+        for (var line : blocks.get(2).text().replaceAll(" *#.*", "").lines().toList()) {
+            if (line.equals("ark data")) {
+                eventually().until(() -> {
+                    var replication = cluster.node(B).snapshot().state().replicationOf(PG);
+                    return replication.election() == null
+                            || replication.election().positionOf(A) != null;
+                });
+            } else if (!line.startsWith("ark data accept")
+                    || cluster.node(B).snapshot().state().placementOf(PG).owner() == null) {
+                ark(cluster, line + (line.startsWith("ark data") ? " --yes" : ""));
+            }
+        }
+        ark(cluster, "ark resource start vip");
+        awaitReplicas(cluster);
+    }
+
+    private void ark(NamespaceCluster cluster, String commands) throws IOException {
+        cluster.node(B).arkFile(Files.writeString(root.resolve("commands"), commands.replaceAll("(?m)^ark ", "")));
+    }
+
+    private static void awaitReplicas(NamespaceCluster cluster) {
+        eventually().until(() -> {
+            var replication = cluster.node(B).snapshot().state().replicationOf(PG);
+            return replication.witnesses().count() == 1
+                    && replication.report().standby(B).link() == Standby.Link.FOLLOWING
+                    && replication.report().standby(C).link() == Standby.Link.FOLLOWING;
+        });
+    }
+
     /** HAProxy takes the healthy servers in turn. */
     private static void awaitServers(NamespaceCluster cluster, int port, NodeId... expected) {
         var addresses = Stream.of(expected).map(NamespaceCluster::address).collect(Collectors.toSet());
@@ -102,12 +195,7 @@ class PostgresqlGuideIT {
     /** Returns the commands that it took. */
     private List<String> setUp(NamespaceCluster cluster) throws Exception {
         var commands = follow(cluster, "Then, on any node:", "The kit creates the database");
-        eventually().until(() -> {
-            var replication = cluster.node(B).snapshot().state().replicationOf(PG);
-            return replication.witnesses().count() == 1
-                    && replication.report().standby(B).link() == Standby.Link.FOLLOWING
-                    && replication.report().standby(C).link() == Standby.Link.FOLLOWING;
-        });
+        awaitReplicas(cluster);
         for (var node : ScriptCluster.NODES) {
             admitClient(cluster, node);
         }
@@ -116,7 +204,7 @@ class PostgresqlGuideIT {
 
     private List<String> follow(NamespaceCluster cluster, String from, String to) throws IOException {
         var commands = PageCommands.of(GUIDE).between(from, to).commands();
-        cluster.node(B).arkFile(Files.writeString(root.resolve("commands"), commands.replaceAll("(?m)^ark ", "")));
+        ark(cluster, commands);
         return commands.lines().toList();
     }
 

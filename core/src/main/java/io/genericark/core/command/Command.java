@@ -15,6 +15,7 @@ import io.genericark.core.kit.PushedFile;
 import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
+import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.PositionAnswer;
 import io.genericark.core.replication.PrimaryReport;
@@ -523,6 +524,12 @@ public sealed interface Command {
 
     /** @param request the log index of the {@link RebuildCopy} */
     record CopyRebuilt(NodeId node, Tag tag, long request) implements Command {}
+
+    /** The replica on {@code node} is stopped, and follows again. */
+    record RestartCopy(Tag tag, NodeId node) implements OperatorCommand {}
+
+    /** @param restart how the {@link RestartCopy} has ended */
+    record CopyRestarted(Tag tag, CopyRestart restart) implements Command {}
 
     // ---- reports of the owner -------------------------------------------------------------------------------------
 

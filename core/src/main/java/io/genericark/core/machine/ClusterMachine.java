@@ -12,6 +12,7 @@ import io.genericark.core.command.Settings;
 import io.genericark.core.command.Submission;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.ColocationConstraints;
+import io.genericark.core.rules.CopyRestarts;
 import io.genericark.core.rules.Countdowns;
 import io.genericark.core.rules.DataCommands;
 import io.genericark.core.rules.Elections;
@@ -234,6 +235,8 @@ public final class ClusterMachine {
             case Command.ReportPosition c -> Elections.answer(tx, c);
             case Command.ReportReplication c -> ReplicationCommands.report(tx, c);
             case Command.RebuildCopy c -> ReplicationCommands.rebuild(tx, c);
+            case Command.RestartCopy c -> CopyRestarts.request(tx, c);
+            case Command.CopyRestarted c -> CopyRestarts.finish(tx, c);
             case Command.CopyRebuilt c -> ReplicationCommands.rebuilt(tx, c);
             case Command.Report c -> OwnerCommands.report(tx, c);
             case Command.ReportParameters c -> ParameterCommands.report(tx, c);

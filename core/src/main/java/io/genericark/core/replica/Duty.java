@@ -23,8 +23,9 @@ public sealed interface Duty {
      *
      * @param acknowledges whether it may acknowledge writes
      * @param rebuild the request to replace it; 0 for none
+     * @param restart the request to restart it; 0 for none
      */
-    record Follow(long term, boolean acknowledges, long rebuild) implements Duty {}
+    record Follow(long term, boolean acknowledges, long rebuild, long restart) implements Duty {}
 
     /** The copy is the primary, and waits for these acknowledgers. */
     record Lead(long term, Acknowledgers acknowledgers) implements Duty {}
@@ -58,7 +59,8 @@ public sealed interface Duty {
                 ? new Follow(
                         replication.term(),
                         replication.witnesses().allows(self),
-                        replication.rebuilds().getOrDefault(self, 0L))
+                        replication.rebuilds().getOrDefault(self, 0L),
+                        replication.restartOf(self))
                 : new Wait();
     }
 }

@@ -3,6 +3,7 @@ package io.genericark.core.replica;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.PositionAnswer;
 import io.genericark.core.replication.PrimaryReport;
@@ -25,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * duty       action     repeated                                     then
  * Report     position   until the election is over                   ReportPosition; "pending" if the kit is slow
- * Follow     follow     at the check interval, sooner if it fails    CopyRebuilt after a rebuild
+ * Follow     follow     at the check interval, sooner if it fails    CopyRebuilt after a rebuild, CopyRestarted after a restart
  * Lead       lead       every two seconds                            ReportReplication, if {@link PrimaryWatch} has news
  * Unfollow   unfollow   until it succeeds
  * </pre>
  *
  * <p>A standby that follows keeps its parameters, as its primary does. Before it gets others, it is stopped with the old ones.
+ * A restart stops it in the same way.
  *
  * <p>States must come in the order of the log. So a copy that has reported its position never follows the earlier primary again. For one
  * thread, which calls {@link #step} after each state and result, and a few times a second.
@@ -70,6 +72,9 @@ public final class ReplicaReconciler {
 
     /** The last request to replace the copy that was carried out. */
     private long rebuilt;
+
+    /** The last request to restart the copy for which it was stopped. */
+    private long stoppedFor;
 
     private @Nullable Command report;
     private long reportDueNanos;
@@ -168,11 +173,12 @@ public final class ReplicaReconciler {
                 || (duty instanceof Duty.Follow && isLeftAlone(state, resource))) {
             return Optional.empty();
         }
+        if (restartOf(duty) != 0 && restartOf(duty) != stoppedFor) {
+            return Optional.of(stopFirst(state, Objects.requireNonNullElse(started, resource)));
+        }
         if (started != null && !started.parametersOn(self).equals(resource.parametersOn(self))) {
             if (!isFollowing() || failures >= FAILURES_TO_SHOW) {
-                running = new Running(duty, state, true, false);
-                var timeout = started.policy().timeoutMillis(Action.REMOVE);
-                return Optional.of(new ReplicaEffect.Start(new Duty.Unfollow(), started, state.epoch(), timeout));
+                return Optional.of(stopFirst(state, started));
             }
             resource = started;
         }
@@ -187,6 +193,22 @@ public final class ReplicaReconciler {
         return Optional.of(new ReplicaEffect.Start(duty, resource, state.epoch(), timeout));
     }
 
+    private ReplicaEffect stopFirst(ClusterState state, Resource resource) {
+        running = new Running(duty, state, true, false);
+        var timeout = resource.policy().timeoutMillis(Action.REMOVE);
+        return new ReplicaEffect.Start(new Duty.Unfollow(), resource, state.epoch(), timeout);
+    }
+
+    private static long restartOf(Duty duty) {
+        return duty instanceof Duty.Follow follow ? follow.restart() : 0;
+    }
+
+    private void endRestart(CopyRestart.Stage stage, String detail, long now) {
+        if (restartOf(duty) != 0) {
+            propose(new Command.CopyRestarted(tag, new CopyRestart(self, restartOf(duty), stage, detail)), now);
+        }
+    }
+
     /** In maintenance a copy is pointed at a new primary, and not repaired. */
     private boolean isLeftAlone(ClusterState state, Resource resource) {
         var isInMaintenance = resource.monitoring() != Monitoring.ON
@@ -196,7 +218,10 @@ public final class ReplicaReconciler {
 
     /** Whether the copy was pointed at the present primary, and only has to go on. */
     private boolean isFollowing() {
-        return duty instanceof Duty.Follow follow && follow.term() == followedTerm && follow.rebuild() == 0;
+        return duty instanceof Duty.Follow follow
+                && follow.term() == followedTerm
+                && follow.rebuild() == 0
+                && follow.restart() == 0;
     }
 
     /** The node has released everything, and so stopped the copy. */
@@ -226,6 +251,7 @@ public final class ReplicaReconciler {
         running = null;
         if (ended.stopsFirst() && result instanceof ReplicaResult.Done) {
             stopped();
+            stoppedFor = restartOf(ended.duty());
             return;
         }
         if (ended.duty() instanceof Duty.Follow follow
@@ -263,6 +289,9 @@ public final class ReplicaReconciler {
                 + Math.min(
                         SECOND << Math.min(failures++, 5),
                         duty instanceof Duty.Lead ? LEAD_NANOS : LONGEST_PAUSE_NANOS);
+        if (failures >= FAILURES_TO_SHOW) {
+            endRestart(CopyRestart.Stage.FAILED, reason, now);
+        }
         answer(PositionAnswer.failed(incarnation, reason), now);
         unchecked(asked, now);
     }
@@ -286,6 +315,7 @@ public final class ReplicaReconciler {
             return;
         }
         followedTerm = follow.term();
+        endRestart(CopyRestart.Stage.DONE, warning, now);
         var interval = Objects.requireNonNull(started).policy().intervalMillis() * 1_000_000;
         var isConnected = asked.replicationOf(tag).report().standby(self).isConnected();
         succeeded(warning, now + (isConnected || !warning.isEmpty() ? interval : Math.min(interval, LEAD_NANOS)));

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param report the primary's last report; until its first, what the election has shown
  * @param reportedMillis 0 until the primary's first report
  * @param rebuilds the copies that are to be replaced, each with the log index of the request
+ * @param restart null unless a replica was asked to restart under this primary
  * @param election null unless a primary is being chosen
  */
 public record Replication(
@@ -35,6 +36,7 @@ public record Replication(
         PrimaryReport report,
         long reportedMillis,
         SortedMap<NodeId, Long> rebuilds,
+        @Nullable CopyRestart restart,
         @Nullable Election election) {
 
     /** Of a resource that is not replicated. */
@@ -49,6 +51,7 @@ public record Replication(
             new PrimaryReport(Position.EMPTY, "", Acknowledgers.NONE, new TreeMap<>()),
             0,
             new TreeMap<>(),
+            null,
             null);
 
     public Replication {
@@ -78,12 +81,25 @@ public record Replication(
         return floor != null && report.standby(node).offset() >= floor.offset();
     }
 
+    /** The request to restart the node's copy, while that is pending; otherwise 0. */
+    public long restartOf(NodeId node) {
+        return restart != null
+                        && restart.stage() == CopyRestart.Stage.PENDING
+                        && restart.node().equals(node)
+                ? restart.request()
+                : 0;
+    }
+
     public Replication with(ReplicationPolicy next) {
         return changed(copy -> copy.policy = next);
     }
 
     public Replication with(@Nullable Election next) {
         return changed(copy -> copy.election = next);
+    }
+
+    public Replication restarting(CopyRestart next) {
+        return changed(copy -> copy.restart = next);
     }
 
     public Replication rebuilding(SortedMap<NodeId, Long> next) {
@@ -93,7 +109,7 @@ public record Replication(
     /** A new primary, which is told to wait for what {@code expected} names. */
     public Replication ledBy(NodeId node, long epoch, long index, @Nullable Position newFloor, PrimaryReport expected) {
         var waits = expected.acknowledgers();
-        return new Replication(policy, node, epoch, index, newFloor, waits, waits, expected, 0, rebuilds, null);
+        return new Replication(policy, node, epoch, index, newFloor, waits, waits, expected, 0, rebuilds, null, null);
     }
 
     public Replication reported(PrimaryReport next, long index, long atMillis) {
@@ -132,6 +148,7 @@ public record Replication(
                 copy.report,
                 copy.reportedMillis,
                 copy.rebuilds,
+                copy.restart,
                 copy.election);
     }
 
@@ -147,6 +164,7 @@ public record Replication(
         private PrimaryReport report = report();
         private long reportedMillis = reportedMillis();
         private SortedMap<NodeId, Long> rebuilds = rebuilds();
+        private @Nullable CopyRestart restart = restart();
         private @Nullable Election election = election();
     }
 }

@@ -203,6 +203,7 @@ public final class ReplicationCommands {
 
     private static boolean canAcknowledge(Replication replication, NodeId node) {
         return !replication.rebuilds().containsKey(node)
+                && replication.restartOf(node) == 0
                 && switch (replication.report().standby(node).link()) {
                     case FOLLOWING, CONNECTING -> true;
                     case CATCHING_UP -> replication.acknowledgers().nodes().contains(node);

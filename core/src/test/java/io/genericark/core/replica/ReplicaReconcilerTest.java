@@ -13,6 +13,7 @@ import io.genericark.core.health.Problem;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.replication.Acknowledgers;
+import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.PositionAnswer;
 import io.genericark.core.replication.PrimaryReport;
@@ -91,6 +92,50 @@ class ReplicaReconcilerTest {
         }
 
         assertThat(List.of(run(DONE), run(DONE))).containsExactly("Unfollow 1", "Follow 2");
+    }
+
+    @Test
+    void aRestartStopsTheStandbyOnceAndReportsItsWarning() {
+        accept(new Command.SetParameters(DB, port("2")));
+        accept(new Command.RestartCopy(DB, B));
+        var request = state.index();
+
+        assertThat(List.of(
+                        run(DONE), run(new ReplicaResult.Failed("too early")), run(new ReplicaResult.Done("pending"))))
+                .containsExactly("Unfollow 1", "Follow 2", "Follow 2");
+        acceptProposals();
+
+        assertThat(state.replicationOf(DB).restart())
+                .isEqualTo(new CopyRestart(B, request, CopyRestart.Stage.DONE, "pending"));
+        assertThat(run(DONE)).isEqualTo("Follow 2");
+    }
+
+    @Test
+    void aRestartFailsWhenTheStandbyKeepsFailingWhichStillTriesToFollow() {
+        accept(new Command.RestartCopy(DB, B));
+        var request = state.index();
+        run(DONE);
+
+        for (var attempt = 0; attempt < 3; attempt++) {
+            acceptProposals();
+            assertThat(state.replicationOf(DB).restartOf(B)).isEqualTo(request);
+            run(new ReplicaResult.Failed("bad setting"));
+        }
+        acceptProposals();
+
+        assertThat(state.replicationOf(DB).restart())
+                .isEqualTo(new CopyRestart(B, request, CopyRestart.Stage.FAILED, "bad setting"));
+        assertThat(run(DONE)).isEqualTo("Follow 1");
+    }
+
+    private void acceptProposals() {
+        for (var effect : standby.step(state, now)) {
+            if (effect instanceof ReplicaEffect.Propose(Command command)) {
+                accept(command);
+            } else {
+                standby.finished(new ReplicaResult.Interrupted(), now);
+            }
+        }
     }
 
     @Test

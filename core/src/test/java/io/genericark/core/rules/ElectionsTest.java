@@ -17,6 +17,7 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.replica.CopyStatus;
 import io.genericark.core.replication.Acknowledgers;
+import io.genericark.core.replication.CopyRestart;
 import io.genericark.core.replication.Election;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.PositionAnswer;
@@ -244,6 +245,37 @@ class ElectionsTest {
         answer(C, new Position("db", 2, 130));
 
         assertThat(owner()).isEqualTo(C);
+    }
+
+    @Test
+    void replicasRestartOneAtATimeAndAcknowledgeNothingMeanwhile() {
+        run(Mode.SYNCHRONOUS, 0);
+        assertThat(refused(new Command.RestartCopy(DB, A))).startsWith("a is the primary of db");
+        accept(new Command.RestartCopy(DB, B));
+        var done = new Command.CopyRestarted(DB, new CopyRestart(B, state.index(), CopyRestart.Stage.DONE, ""));
+
+        assertThat(replication().acknowledgers().nodes()).containsExactly(C);
+        assertThat(refused(new Command.RestartCopy(DB, C))).isEqualTo("the copy of db on b is being restarted");
+
+        accept(done);
+        assertThat(replication().acknowledgers().nodes()).containsExactly(B, C);
+        assertThat(refused(new Command.RestartCopy(DB, C))).startsWith("b is not ready");
+        report(100, null, LEVEL, LEVEL);
+        accept(new Command.RestartCopy(DB, C));
+        assertThat(refused(done)).contains("already reported");
+    }
+
+    @Test
+    void aNewPrimaryEndsTheRestartOfAReplica() {
+        run(Mode.SYNCHRONOUS, 0);
+        accept(new Command.RestartCopy(DB, B));
+
+        lose(A, B, C);
+        answer(B, at(100));
+        answer(C, at(110));
+
+        assertThat(owner()).isEqualTo(C);
+        assertThat(replication().restart()).isNull();
     }
 
     @Test

@@ -120,6 +120,7 @@ public enum Permission {
             case Command.CancelSwitchover _ -> OPERATE;
             case Command.Remove _ -> OPERATE;
             case Command.Restart _ -> OPERATE;
+            case Command.RestartCopy _ -> OPERATE;
             case Command.ClearFailures _ -> OPERATE;
             case Command.AnswerFailover _ -> OPERATE;
             case Command.SetMode _ -> OPERATE;

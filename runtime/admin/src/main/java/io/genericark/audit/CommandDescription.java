@@ -94,6 +94,7 @@ public final class CommandDescription {
             case Command.OutdateData c -> "let " + c.node() + " write " + c.tag() + " without its other copies";
             case Command.AcceptData c -> "use the copy of " + c.tag() + " on " + c.node();
             case Command.SetReplication c -> "set the replication policy of " + c.tag();
+            case Command.RestartCopy c -> "restart the copy of " + c.tag() + " on " + c.node();
             case Command.RebuildCopy c -> "replace the copy of " + c.tag() + " on " + c.node();
         };
     }

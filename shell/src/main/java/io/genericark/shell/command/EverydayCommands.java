@@ -32,7 +32,7 @@ public final class EverydayCommands {
     /** Words that turn one of them into something else: another subcommand, or a look into the catalogue, which needs no node. */
     private static final Map<String, Set<String>> EXCEPT = Map.of(
             "history", Set.of("audit", "report"),
-            "data", Set.of("accept", "rebuild", "outdate"),
+            "data", Set.of("accept", "rebuild", "restart", "outdate"),
             "why", Set.of("--messages"));
 
     private static final String SOCKET = "--socket";

@@ -34,6 +34,9 @@ final class ReplicatedDatabase implements Invariant {
     /** The 100,000 seeds from here on have such a database, and so do those a million higher, which have a store. */
     static final long FIRST_SEED = 800_000;
 
+    /** In the upper half of them, an operator also restarts replicas. */
+    static final long FIRST_SEED_WITH_RESTARTS = 850_000;
+
     static final Tag TAG = new Tag("a0");
 
     static final Set<Safeguard> SAFEGUARDS =
@@ -136,6 +139,10 @@ final class ReplicatedDatabase implements Invariant {
 
     private void disturb() {
         faults.tick();
+        if (world.plan.seed() % 1_000_000 >= FIRST_SEED_WITH_RESTARTS && chance.happens(0.1)) {
+            var node = chance.pick(List.copyOf(kits.keySet()));
+            propose(node, new Command.RestartCopy(TAG, node));
+        }
         if (chance.happens(0.004)) {
             propose(chance.pick(List.copyOf(kits.keySet())), new Command.SetReplication(TAG, policy()));
         }
@@ -387,6 +394,7 @@ final class ReplicatedDatabase implements Invariant {
         var counting = successors.size() >= replication.policy().copies() ? successors : nodes;
         var isWhole = nodes.stream()
                         .allMatch(node -> replication.report().standby(node).link() == Standby.Link.FOLLOWING)
+                && nodes.stream().allMatch(node -> replication.restartOf(node) == 0)
                 && replication.acknowledgers().equals(replication.policy().among(counting));
         var isKnown =
                 replication.witnesses().count() == replication.acknowledgers().count()

@@ -73,6 +73,7 @@ class SimulationTest {
                                 blocks(StorePlan.FIRST_SEED, seeds / 4),
                                 blocks(MixedSystems.FIRST_SEED, seeds / 20),
                                 blocks(ReplicatedDatabase.FIRST_SEED, seeds / 10),
+                                blocks(ReplicatedDatabase.FIRST_SEED_WITH_RESTARTS, seeds / 40),
                                 blocks(StorePlan.FIRST_SEED + ReplicatedDatabase.FIRST_SEED, seeds / 20))
                         .flatMap(range -> range);
     }

@@ -267,7 +267,7 @@ class PostgresqlAdministrationTest extends PostgresqlCopies {
         }
         settings = backUp.get(1).replace("pgbackrest ", "pgbackrest --config=$(dirname $(pwd))/pgbackrest.conf ");
         begin(a, b);
-        onNode(a, backUp.get(2));
+        onNode(a, backUp.get(3));
         a.ask("insert into t values (1)");
         // pgBackRest needs a backup that has ended in an earlier second.
         a.ask("select pg_sleep_until(date_trunc('second', now()) + interval '1 s')");

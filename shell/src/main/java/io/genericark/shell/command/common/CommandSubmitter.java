@@ -138,6 +138,11 @@ public final class CommandSubmitter {
         await(0, options, towards);
     }
 
+    /** Says that the commands which were submitted quietly have had their result. */
+    public int done(Message text) {
+        return finish("done", new Answer(0, List.of(), Optional.empty()), text);
+    }
+
     /** Says that no command is needed. */
     public int unchanged(String why) {
         var answer = new Answer(0, List.of(), Optional.of(Message.of(why)));

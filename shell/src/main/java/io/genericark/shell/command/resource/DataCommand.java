@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "data",
+        subcommands = DataRestartCommand.class,
         description = "Shows which nodes have a current copy of replicated data. Exit code 3 if one is not current.")
 public final class DataCommand extends Subcommand implements Callable<Integer> {
     @Override
