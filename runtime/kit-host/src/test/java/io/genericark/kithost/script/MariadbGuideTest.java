@@ -97,7 +97,7 @@ class MariadbGuideTest extends MariadbReplicas {
                 mariadb-binlog() { command mariadb-binlog --no-defaults "$@"; }
                 """.formatted(Services.MARIADB, server.config(), server.socket());
         String commands = blocks.getFirst()
-                .replace("/backup/", root + "/backup/")
+                .replace("/mnt/backup/", root + "/backup/")
                 .replace("/srv/mariadb/data", server.data().toString())
                 .replace("/var/lib/mysql", server.data().toString())
                 .replace(POINT_IN_TIME, pointInTime);
