@@ -79,7 +79,11 @@ class PostgresqlRestartIT {
         var said = database.cluster.node(C).ark("data", "restart", "pg", "--to", "node-c", "--yes");
 
         System.out.print(said);
-        assertThat(said).contains("the copy of pg on node-b did not come back", "contains errors", "No further copy was restarted");
+        assertThat(said)
+                .contains(
+                        "the copy of pg on node-b did not come back",
+                        "contains errors",
+                        "No further copy was restarted");
         assertThat(List.of(servers.postmaster(A), servers.postmaster(C))).isEqualTo(untouched);
         assertThat(database.cluster.node(C).ark("data", "restart", "pg", "--yes"))
                 .contains("node-b is not ready");
