@@ -10,6 +10,7 @@ import io.genericark.core.placement.PlacementRules;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.resource.Policy;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.definition.ChangePlan.NewParameters;
 import io.genericark.shell.dryrun.DryRun;
 import io.genericark.shell.dryrun.Step;
@@ -156,8 +157,8 @@ class ChangePlanTest {
         for (var seed = 0; seed < SEEDS; seed++) {
             var state = RandomClusters.of(seed);
             for (var gone : state.resources().keySet()) {
-                if (isNamed(state, gone)) {
-                    continue; // what runs beside it may stop or move back, too
+                if (Hierarchies.of(state, gone).members().stream().anyMatch(member -> isNamed(state, member))) {
+                    continue; // what runs beside its hierarchy may stop or move back, too
                 }
                 var steps = plan(state, without(Definition.of(state), gone), Surplus.DELETE)
                         .steps();

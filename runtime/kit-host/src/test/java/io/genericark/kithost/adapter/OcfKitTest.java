@@ -283,6 +283,18 @@ class OcfKitTest {
                 .hasMessageContaining("(exit code " + start + ")");
     }
 
+    /** As after a crash, or after the guard has killed the daemon. */
+    @Test
+    void theReleaseStepSucceedsIfAFailedStopLeavesNothingRunning() throws Exception {
+        ContractContext resource = resource();
+        machine.kit(NAME).restore(resource);
+        write("stop", "1");
+        write("monitor", "7");
+
+        assertThat(Machine.tryRelease(resource.letGoSteps().getFirst()).exitCode())
+                .isZero();
+    }
+
     /** The columns: what stop says, what a probe says after it, whether nothing of the resource is left. */
     @ParameterizedTest
     @CsvSource({
@@ -298,7 +310,7 @@ class OcfKitTest {
         "6, 5, true",
         "6, 6, false",
         "4, 0, false",
-        "1, 7, false",
+        "1, 1, false",
         "137, 7, false"
     })
     void aStopThatIsRefusedWhereNothingRunsIsDone(String stop, String probe, boolean stopped) throws Exception {

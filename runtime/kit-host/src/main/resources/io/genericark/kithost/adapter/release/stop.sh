@@ -10,6 +10,7 @@ if [ $code = 8 ] && [ "$OCF_RESKEY_CRM_meta_promotable" = true ]; then
   code=$?
 fi
 case $code in 0 | 7) exit 0 ;; esac
+[ $code -lt 126 ] || exit $code # it did not run to its end
 OCF_RESKEY_CRM_meta_name=monitor "$agent" monitor
 case $code:$? in
   *:7 | [2-6]:2 | [2-6]:5) exit 0 ;;
