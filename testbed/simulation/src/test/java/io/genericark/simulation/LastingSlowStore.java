@@ -62,7 +62,7 @@ final class LastingSlowStore implements Invariant {
         if (factor == 1) { // any request may be the first slow one
             slowed.forEach(machine -> excuses.fails(machine.id, StoreExcuses.FOR_GOOD));
         }
-        var limit = SlowStore.limitNanos(world.log.newest().timing());
+        var limit = SlowStore.limitNanos(world.log.newest().timing(), world.quorumLoss);
         nodes.forEach(machine -> world.agenda.in(chance.nanos(0, 3 * limit), sessions.of(machine)::probe));
         world.until(world.agenda.now() + chance.nanos(0, 3 * limit));
         OkSurvivesAnyLoss.lose(world, chance.pick(nodes));
@@ -81,7 +81,7 @@ final class LastingSlowStore implements Invariant {
     }
 
     private Pace pace() {
-        var slow = (long) (factor * SlowStore.limitNanos(world.log.newest().timing()));
+        var slow = (long) (factor * SlowStore.limitNanos(world.log.newest().timing(), world.quorumLoss));
         var quick = Pace.QUICK.readNanos();
         var jitter = factor == 1 ? 0.2 : 0.02;
         return chance.pick(List.of(

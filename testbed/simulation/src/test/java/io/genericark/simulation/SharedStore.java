@@ -135,7 +135,7 @@ final class SharedStore {
         var calm = world.isCalm();
         var slow = !calm && (world.agenda.now() < slowUntil || chance.happens(plan.slowMillionths() / 1e6));
         var nanos = slow ? chance.millis(100, LONGEST_MILLIS) : chance.mostlyShort(2, calm ? 30 : plan.delayMillis());
-        if (2 * nanos > SlowStore.limitNanos(world.within)) {
+        if (2 * nanos > SlowStore.limitNanos(world.within, world.quorumLoss)) {
             world.disturbances.store.fails(machine.id, nanos);
         }
         return nanos;

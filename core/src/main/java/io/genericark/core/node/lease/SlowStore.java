@@ -4,6 +4,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
 import io.genericark.core.node.NodeView;
+import io.genericark.core.node.QuorumLoss;
 import java.util.Optional;
 
 /**
@@ -13,18 +14,22 @@ import java.util.Optional;
  * just written, the write is refused, and a read and another write follow. They may all have to wait for a request that is under way.
  */
 public final class SlowStore {
+    /** With a store that works, an orderly removal has the last of so many parts of the lease. */
+    public static final int REMOVAL_PARTS = 4;
+
     private static final int REQUESTS = 4;
 
     private SlowStore() {}
 
-    /** How long one read or write may take. */
-    public static long limitNanos(Timing timing) {
-        return Math.max(0, timing.leaseNanos() - StoreLease.gapNanos(timing)) / REQUESTS;
+    /** How long one read or write may take. An orderly removal begins before the lease ends, and so leaves less. */
+    public static long limitNanos(Timing timing, QuorumLoss quorumLoss) {
+        var removalNanos = quorumLoss == QuorumLoss.REMOVE ? timing.leaseNanos() / REMOVAL_PARTS : 0;
+        return Math.max(0, timing.leaseNanos() - removalNanos - StoreLease.gapNanos(timing)) / REQUESTS;
     }
 
     /** True while the store should be tried more often than usual. Not while it stays slow: each try may then delay the taking of the vote. */
     public static boolean isInDoubt(NodeView view) {
-        var limit = limitNanos(view.cluster().timing());
+        var limit = limitNanos(view.cluster().timing(), view.quorumLoss());
         return view.store().reads().isInDoubt(limit) || view.store().writes().isInDoubt(limit);
     }
 
@@ -38,7 +43,7 @@ public final class SlowStore {
         return Optional.of(Diagnostic.warning(
                 "the store is too slow to save a lease",
                 "reads or writes have taken more than "
-                        + limitNanos(view.cluster().timing()) / 1_000_000 + " ms",
+                        + limitNanos(view.cluster().timing(), view.quorumLoss()) / 1_000_000 + " ms",
                 "check the store and the network, or move it: ark cluster store renew ADDRESS"));
     }
 }

@@ -95,7 +95,7 @@ public final class StoreAnswers {
     }
 
     private static Latency timed(NodeStep step, Latency before, long sentNanos) {
-        return before.with(step.now - sentNanos, SlowStore.limitNanos(step.cluster.timing()));
+        return before.with(step.now - sentNanos, SlowStore.limitNanos(step.cluster.timing(), step.before.quorumLoss()));
     }
 
     private static void see(NodeStep step, StoreVote vote, long writes) {

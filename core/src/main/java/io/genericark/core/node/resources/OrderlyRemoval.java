@@ -4,6 +4,7 @@ import io.genericark.core.Severity;
 import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.QuorumLoss;
 import io.genericark.core.node.lease.ClockJumps;
+import io.genericark.core.node.lease.SlowStore;
 import io.genericark.core.node.lease.StoreLease;
 
 /** Removes the resources of a node in good order while its lease runs out ({@link QuorumLoss#REMOVE}). If it is extended, they come back. */
@@ -24,7 +25,7 @@ final class OrderlyRemoval {
             return false;
         }
         var store = step.cluster.store();
-        var parts = store != null && step.store.isWorking() ? 4 : 2;
+        var parts = store != null && step.store.isWorking() ? SlowStore.REMOVAL_PARTS : 2;
         var isKeptByStore = store != null
                 && StoreLease.untilNanos(step)
                         > step.now + Math.min(step.leaseNanos, store.timing().leaseNanos()) / parts;

@@ -89,7 +89,8 @@ class StoreStatusTest {
 
     @Test
     void theProfileStoreAllowsARequest562Milliseconds() {
-        assertThat(SlowStore.limitNanos(Timing.STORE)).isEqualTo(562_500_000);
+        assertThat(SlowStore.limitNanos(Timing.STORE, QuorumLoss.RELEASE)).isEqualTo(562_500_000);
+        assertThat(SlowStore.limitNanos(Timing.STORE, QuorumLoss.REMOVE)).isEqualTo(375_000_000);
     }
 
     @Test

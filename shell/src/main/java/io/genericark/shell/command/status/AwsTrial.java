@@ -10,6 +10,7 @@ import io.genericark.config.TimingConfig;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.node.QuorumLoss;
 import io.genericark.core.node.lease.SlowStore;
 import io.genericark.kitclient.TrialHost;
 import io.genericark.kitclient.protocol.ActionRequest;
@@ -194,7 +195,8 @@ final class AwsTrial {
                     1,
                     1,
                     Duration.ofNanos(System.nanoTime() - began).toMillis(),
-                    Duration.ofNanos(SlowStore.limitNanos(timing.protocol())).toMillis(),
+                    Duration.ofNanos(SlowStore.limitNanos(timing.protocol(), QuorumLoss.RELEASE))
+                            .toMillis(),
                     answer instanceof ReadAnswer.Unreachable
                             ? List.of(object.lastError().orElse("no usable answer"))
                             : List.of()));
