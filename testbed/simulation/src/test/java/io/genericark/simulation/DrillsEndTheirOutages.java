@@ -155,6 +155,7 @@ final class DrillsEndTheirOutages implements Invariant {
     private void submitDuringDrill(Command command) {
         if (world.log.newest().drills().running() != null) {
             world.submit(command);
+            world.disks.storedEverywhere(world.log.newest().index());
         }
     }
 

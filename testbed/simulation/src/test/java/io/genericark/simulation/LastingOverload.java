@@ -4,6 +4,7 @@ import io.genericark.core.MessageCode;
 import io.genericark.core.Tag;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.StepResult;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.rules.Candidates;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
@@ -63,7 +64,8 @@ final class LastingOverload implements Invariant {
         world.invariants.add(this);
         var seconds = 0;
         while (seconds < SECONDS
-                && Objects.requireNonNull(owner.process()).view().local(tag).isIn()) {
+                && Objects.requireNonNull(owner.process()).view().local(tag).isIn()
+                && world.log.newest().placementOf(tag).phase() == Phase.PLACED) {
             world.until(world.agenda.now() + World.SECOND);
             seconds++;
         }

@@ -6,7 +6,9 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
+import io.genericark.core.node.LocalState;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.Hierarchies;
@@ -19,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -310,13 +313,27 @@ final class World {
     }
 
     private void settle() {
-        var latest = agenda.now() + SETTLE_NANOS + deferredPausesNanos() + moves.pauseNanos();
+        var latest = agenda.now() + SETTLE_NANOS + deferredPausesNanos() + blockedPausesNanos() + moves.pauseNanos();
         until(agenda.now() + log.newest().promisedTiming().promiseNanos()); // some nodes are about to suspect others
         while (agenda.now() < latest && !SettledCheck.is(this)) {
             startAll();
             until(agenda.now() + SECOND);
         }
+        for (var i = 0; i < 500 && !SettledCheck.is(this); i++) {
+            until(agenda.now() + SECOND / 100); // between the checks of many resources, a node is idle only briefly
+        }
         invariants.forEach(i -> i.settled(this));
+    }
+
+    /** A stop that has failed several times is repeated after a pause that may exceed the time to settle. */
+    private long blockedPausesNanos() {
+        return machines.values().stream()
+                .flatMap(machine -> Stream.ofNullable(machine.process()))
+                .flatMap(process -> process.view().locals().values().stream())
+                .filter(local ->
+                        local.state() instanceof LocalState.Blocked || local.state() instanceof LocalState.Stopping)
+                .mapToLong(local -> Placement.pauseMillis(local.attempts()) * 1_000_000)
+                .sum();
     }
 
     /** The pause before the retry of a hierarchy that runs only with another one begins when that one is in service. */
