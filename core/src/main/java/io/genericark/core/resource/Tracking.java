@@ -19,8 +19,10 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
         SEEN,
         /** Those of the last restore have all ended before the resource was healthy. */
         ENDED_EARLY,
-        /** They have all ended, and the resource is still healthy: something else may have started it again. */
-        OUTLIVED
+        /** They have all ended, and the resource is still healthy: something else may have started it again, or the check lags behind. */
+        OUTLIVED,
+        /** That has lasted for longer than a check lags, so their end says nothing about the service. */
+        ESCAPED
     }
 
     /** What the kit says about calling its check for a stopped service. */
@@ -51,9 +53,8 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
         return processes != Processes.UNKNOWN;
     }
 
-    /** Those that the resource has outlived do not count: their end says nothing about it. */
     public boolean hasSeenProcesses() {
-        return processes == Processes.SEEN || processes == Processes.ENDED_EARLY;
+        return processes == Processes.SEEN || processes == Processes.ENDED_EARLY || processes == Processes.OUTLIVED;
     }
 
     /** Whether ark can stop the resource without its kit. */
@@ -63,7 +64,7 @@ public record Tracking(Processes processes, boolean hasReleaseSteps, Check check
 
     /** Whether the resource seems to run where neither a kill nor a release step reaches it. */
     public boolean hasEscaped() {
-        return processes == Processes.OUTLIVED && !hasReleaseSteps;
+        return (processes == Processes.OUTLIVED || processes == Processes.ESCAPED) && !hasReleaseSteps;
     }
 
     /** Whether the operator or the kit has said if the check confirms a stop. */

@@ -129,7 +129,7 @@ public final class ResourceText {
         if (!tracking.isKnown()) {
             return Message.of("not known until it has been in service");
         }
-        if (tracking.hasSeenProcesses()) {
+        if (tracking.hasSeenProcesses() && tracking.processes() != Tracking.Processes.OUTLIVED) {
             return tracking.hasReleaseSteps()
                     ? Message.of("by its processes and its release steps")
                     : Message.of("by its processes");

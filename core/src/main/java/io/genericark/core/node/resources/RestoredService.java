@@ -76,7 +76,7 @@ final class RestoredService {
     /** If it has been in service, and not by processes that ark saw, those of a start may only ask another program to start it. */
     private static boolean mayRunWithoutProcesses(NodeStep step, Resource resource) {
         var last = step.cluster.lastOwners().get(resource.tag());
-        return last != null && !last.tracking().hasSeenProcesses();
+        return last != null && last.tracking().processes() != Tracking.Processes.SEEN;
     }
 
     private static long pauseNanos(CheckStreak checks) {

@@ -13,7 +13,9 @@ public record Observation(Processes processes, boolean hasReleaseSteps, Check ch
         NONE,
         SEEN,
         ENDED_EARLY,
-        OUTLIVED
+        OUTLIVED,
+        /** That has lasted for minutes. */
+        ESCAPED
     }
 
     /** What the kit says about calling its check for a stopped service. */

@@ -1,5 +1,7 @@
 package io.genericark.kithost.tracking;
 
+import java.time.Duration;
+
 /**
  * What has become of the processes of a resource on this node. Pure.
  *
@@ -10,7 +12,8 @@ package io.genericark.kithost.tracking;
  * EARLIER      EARLIER            STARTED               SERVING             NONE
  * STARTED      EARLIER            STARTED               SERVING             NONE
  * SERVING      EARLIER            STARTED               SERVING             OUTLIVED
- * OUTLIVED     NONE               STARTED               (not looked for)    OUTLIVED
+ * OUTLIVED     NONE               STARTED               (not looked for)    OUTLIVED; in the end ESCAPED
+ * ESCAPED      NONE               STARTED               (not looked for)    ESCAPED
  * </pre>
  */
 enum ProcessHistory {
@@ -22,18 +25,28 @@ enum ProcessHistory {
     /** They may be the service, or mere helpers of its start. */
     STARTED,
     SERVING,
-    OUTLIVED;
+    OUTLIVED,
+    ESCAPED;
+
+    /** A check of a heartbeat file stays healthy for a while after a crash. */
+    private static final Duration LONGEST_LAG_OF_A_CHECK = Duration.ofMinutes(5);
 
     /** Only a start creates processes, so a check need not search in vain. */
     boolean mayHaveAny() {
-        return this != NONE && this != OUTLIVED;
+        return this != NONE && this != OUTLIVED && this != ESCAPED;
     }
 
     ProcessHistory restoring() {
         return this == EARLIER || this == STARTED || this == SERVING ? EARLIER : NONE;
     }
 
-    ProcessHistory healthyWithoutAny() {
-        return this == SERVING || this == OUTLIVED ? OUTLIVED : NONE;
+    /** @param outlivedFor how long it has been {@link #OUTLIVED} */
+    ProcessHistory healthyWithoutAny(Duration outlivedFor) {
+        return switch (this) {
+            case UNRECORDED, NONE, EARLIER, STARTED -> NONE;
+            case SERVING -> OUTLIVED;
+            case OUTLIVED -> outlivedFor.compareTo(LONGEST_LAG_OF_A_CHECK) > 0 ? ESCAPED : OUTLIVED;
+            case ESCAPED -> ESCAPED;
+        };
     }
 }

@@ -15,6 +15,7 @@ import io.genericark.release.Release;
 import io.genericark.release.ReleaseFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ public final class TrackedResource {
     /** Those of the last search. While one of them runs, a check saves the next search. */
     private List<ProcessHandle> known = List.of();
 
+    private long processesChangedNanos = System.nanoTime();
     private boolean hadProcessesBeforeCheck;
     private ServiceOutput output = new ServiceOutput();
     private Masking secretsOfStart = new Masking();
@@ -106,7 +108,11 @@ public final class TrackedResource {
 
     public void afterCheck(Outcome outcome) {
         if (outcome == Outcome.HEALTHY || outcome == Outcome.DRIFTED) {
-            record(hadProcessesBeforeCheck ? record.with(ProcessHistory.SERVING) : record.healthyWithoutProcesses());
+            record(
+                    hadProcessesBeforeCheck
+                            ? record.with(ProcessHistory.SERVING)
+                            : record.healthyWithoutProcesses(
+                                    Duration.ofNanos(System.nanoTime() - processesChangedNanos)));
         } else if (outcome == Outcome.FAILED && record.whenStopped() == Answer.UNKNOWN) {
             record(record.answered(Answer.FAILED, record.version()));
         }
@@ -175,6 +181,7 @@ public final class TrackedResource {
             case UNRECORDED, NONE -> Observation.Processes.NONE;
             case EARLIER, STARTED, SERVING -> Observation.Processes.SEEN;
             case OUTLIVED -> Observation.Processes.OUTLIVED;
+            case ESCAPED -> Observation.Processes.ESCAPED;
         };
     }
 
@@ -208,6 +215,9 @@ public final class TrackedResource {
     private void record(TrackingRecord next) {
         if (next.equals(record)) {
             return;
+        }
+        if (next.processes() != record.processes()) {
+            processesChangedNanos = System.nanoTime();
         }
         record = next;
         try {

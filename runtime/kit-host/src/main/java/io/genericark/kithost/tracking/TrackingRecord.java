@@ -5,6 +5,7 @@ import io.genericark.process.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -83,9 +84,9 @@ record TrackingRecord(
         return new TrackingRecord(kit, processes, true, servesWithoutProcesses, asksElsewhere, whenStopped, version);
     }
 
-    TrackingRecord healthyWithoutProcesses() {
+    TrackingRecord healthyWithoutProcesses(Duration outlivedFor) {
         return new TrackingRecord(
-                kit, processes.healthyWithoutAny(), hadSteps, true, asksElsewhere, whenStopped, version);
+                kit, processes.healthyWithoutAny(outlivedFor), hadSteps, true, asksElsewhere, whenStopped, version);
     }
 
     TrackingRecord askingElsewhere() {
