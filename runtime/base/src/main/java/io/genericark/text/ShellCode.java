@@ -111,7 +111,7 @@ final class ShellCode {
         }
         String line = code.substring(text.lastIndexOf('\n', lineEnd - 1) + 1, lineEnd);
         if (open.isEmpty() && SHOWS_DOCUMENT.matcher(line).matches()) {
-            SourceCode.blank(code, lineEnd, end.start());
+            SourceCode.blank(code, /* start= */ lineEnd, /* end= */ end.start());
         } else {
             COMMENT_LINE
                     .matcher(text)
