@@ -35,18 +35,6 @@ class MariadbAndRedisGuidesIT {
     private static final Tag CACHE = new Tag("cache");
     private static final String POINT_IN_TIME = "2026-05-04 09:30:00";
 
-    /** The mounts are those of the node's own namespace. The last lines do what Debian's packages do. */
-    private static final String MACHINE = """
-            mkdir /run/layers; mount -t tmpfs tmpfs /run/layers; cd /run/layers; mkdir etc etc.work lib lib.work
-            mount -t overlay -o lowerdir=/etc,upperdir=etc,workdir=etc.work overlay /etc
-            mount -t overlay -o lowerdir=/var/lib,upperdir=lib,workdir=lib.work overlay /var/lib
-            mount --bind %s /mnt
-            mkdir -p /etc/ark/secrets; printf PASSWORD | install -m 600 /dev/stdin /etc/ark/secrets/redis
-            install -d -o mysql /run/mysqld /srv/tmp
-            printf '[mariadbd]\\ntmpdir = /srv/tmp\\n' > /etc/mysql/mariadb.conf.d/60-shared-tmp.cnf
-            rm -rf /var/lib/mysql; mariadb-install-db --user=mysql --skip-test-db
-            """;
-
     /** The machines have neither a network for apt nor systemd. */
     private static final String STAND_INS = """
             apt-get() { shift; dpkg --status "$@" > /dev/null; }
@@ -66,7 +54,7 @@ class MariadbAndRedisGuidesIT {
         cluster.start();
         Files.createDirectories(root.resolve("mnt/backup"));
         for (var node : NODES) {
-            cluster.run(node, "root", MACHINE.formatted(root.resolve("mnt")));
+            cluster.run(node, "root", machine(root.resolve("mnt")));
         }
     }
 
@@ -252,5 +240,19 @@ class MariadbAndRedisGuidesIT {
         var argv = cluster.onClient("env", "REDISCLI_AUTH=PASSWORD", "redis-cli", "-h", "10.0.0.10");
         argv.addAll(List.of(command));
         return Debian.must(argv);
+    }
+
+    /** The mounts are those of the node's own namespace. The last lines do what Debian's packages do. */
+    private static String machine(Path mounts) {
+        return """
+            mkdir /run/layers; mount -t tmpfs tmpfs /run/layers; cd /run/layers; mkdir etc etc.work lib lib.work
+            mount -t overlay -o lowerdir=/etc,upperdir=etc,workdir=etc.work overlay /etc
+            mount -t overlay -o lowerdir=/var/lib,upperdir=lib,workdir=lib.work overlay /var/lib
+            mount --bind %s /mnt
+            mkdir -p /etc/ark/secrets; printf PASSWORD | install -m 600 /dev/stdin /etc/ark/secrets/redis
+            install -d -o mysql /run/mysqld /srv/tmp
+            printf '[mariadbd]\\ntmpdir = /srv/tmp\\n' > /etc/mysql/mariadb.conf.d/60-shared-tmp.cnf
+            rm -rf /var/lib/mysql; mariadb-install-db --user=mysql --skip-test-db
+            """.formatted(mounts);
     }
 }

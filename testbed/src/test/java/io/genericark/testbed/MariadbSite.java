@@ -24,13 +24,6 @@ final class MariadbSite implements DatabaseSite {
               p varchar(9) charset utf8mb4, q binary(3), r varbinary(9), s blob, t text, u enum('x', 'y'), v set('x', 'y'), w json,
               x point, y inet4, z inet6, id uuid, hidden int invisible default 7, twice int as (n * 2) stored)""";
 
-    private static final String ROWS = """
-            insert into shop.kinds values (%1$d, -128, 2, 3, 18446744073709551615, 1 / 3, 1234567, rand(), b'101010101', curdate(),
-              curtime(6), now(6), now(6), 2027, 'abc', _utf8mb4 x'f09f9880', x'00ff', x'5c27', random_bytes(99), 'text', 'y', 'x,y',
-              '{"a": 1}', point(rand(), 2), '192.0.2.1', '2001:db8::1', uuid(), default);
-            insert into shop.prices values (%1$d, nextval(shop.ids));
-            update shop.prices set price = price + 1234567 / 7; delete from shop.prices where n = %1$d - 2""";
-
     private final MariadbServers servers;
     private final List<Process> clients = new ArrayList<>();
     private final List<Process> reportingServer = new ArrayList<>();
@@ -100,7 +93,7 @@ final class MariadbSite implements DatabaseSite {
 
     @Override
     public void writeEveryType(NodeId primary, int round) throws IOException, InterruptedException {
-        servers.must(primary, TABLES + ";" + ROWS.formatted(round));
+        servers.must(primary, TABLES + ";" + rows(round));
     }
 
     /** The checksum of a versioned table includes its history. */
@@ -127,5 +120,14 @@ final class MariadbSite implements DatabaseSite {
     public void close() {
         end(clients);
         end(reportingServer);
+    }
+
+    private static String rows(int round) {
+        return """
+            insert into shop.kinds values (%1$d, -128, 2, 3, 18446744073709551615, 1 / 3, 1234567, rand(), b'101010101', curdate(),
+              curtime(6), now(6), now(6), 2027, 'abc', _utf8mb4 x'f09f9880', x'00ff', x'5c27', random_bytes(99), 'text', 'y', 'x,y',
+              '{"a": 1}', point(rand(), 2), '192.0.2.1', '2001:db8::1', uuid(), default);
+            insert into shop.prices values (%1$d, nextval(shop.ids));
+            update shop.prices set price = price + 1234567 / 7; delete from shop.prices where n = %1$d - 2""".formatted(round);
     }
 }

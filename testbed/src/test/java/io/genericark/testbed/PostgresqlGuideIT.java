@@ -108,7 +108,8 @@ class PostgresqlGuideIT {
             assertThat(sql(cluster, VIP, 5432, "update t set n = 2 returning n"))
                     .isEqualTo("2");
 
-            var newer = System.getProperty("ark.newerPostgresql", PostgresServers.PROGRAMS.toString());
+            var newer = Objects.requireNonNullElse(
+                    System.getProperty("ark.newerPostgresql"), PostgresServers.PROGRAMS.toString());
             var upgrade = new PageCommands(guide.text().replace("/usr/lib/postgresql/18/bin", newer));
             replaceData(cluster, upgrade.between("## Upgrade PostgreSQL", "\n## "), "bin-directory=" + newer);
             for (var node : ScriptCluster.NODES) {

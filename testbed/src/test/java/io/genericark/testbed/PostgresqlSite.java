@@ -22,29 +22,6 @@ import java.util.stream.Collectors;
 final class PostgresqlSite implements DatabaseSite {
     private static final Path PGBOUNCER = Path.of("/usr/sbin/pgbouncer");
 
-    private static final String EVERY_TYPE = """
-            do $$ begin create type mood as enum ('calm', 'busy'); create type pair as (a int, b text); create domain positive as int check (value > 0);
-              exception when duplicate_object then end $$;
-            create table if not exists every_type (id bigint generated always as identity, round int, twice int generated always as (2 * round) stored,
-              c01 bool default true, c02 int2 default -32768, c03 int8 default 9223372036854775807, c04 float4 default 1234567,
-              c05 float8 default random(), c06 numeric default 1 / 3.0, c07 money default 12.34, c08 char(3) default 'a', c09 varchar(9) default 'b',
-              c10 text default chr(26085) || chr(128512), c11 bytea default '\\x00ff', c12 date default 'infinity', c13 time default localtime,
-              c14 timetz default current_time, c15 timestamp default localtimestamp, c16 timestamptz default now(), c17 interval default '1 mon 1 us',
-              c18 uuid default gen_random_uuid(), c19 json default '{"b": 1,  "a": 2}', c20 jsonb default '[1.10]', c21 jsonpath default '$.a',
-              c22 xml default '<a/>', c23 inet default '::1', c24 cidr default '10/8', c25 macaddr default '08:00:2b:01:02:03',
-              c26 macaddr8 default '08:00:2b:01:02:03', c27 bit(3) default '101', c28 varbit default '1', c29 point default '(1,2)',
-              c30 line default '{1,2,3}', c31 lseg default '(0,0,1,1)', c32 box default '(0,0,1,1)', c33 path default '[(0,0),(1,1)]',
-              c34 polygon default '(0,0,1,1,1,0)', c35 circle default '<(0,0),1>', c36 tsvector default 'a b', c37 tsquery default 'a & b',
-              c38 int4range default '[1,2)', c39 int4multirange default '{[1,2),[3,4)}', c40 int[] default '{{1},{null}}', c41 pg_lsn default '1/1',
-              c42 pg_snapshot default '1:2:', c43 mood default 'busy', c44 pair default (1, 'a'), c45 positive default 1,
-              large oid default lo_from_bytea(0, 'large'), toasted text) partition by hash (id);
-            create table if not exists every_type_0 partition of every_type for values with (modulus 2, remainder 0);
-            create table if not exists every_type_1 partition of every_type for values with (modulus 2, remainder 1);
-            insert into every_type (round, toasted) select %1$d, (select string_agg(gen_random_uuid()::text, '') from generate_series(1, 300))
-              from generate_series(1, 4);
-            update every_type set c05 = random() where round = %1$d - 1;
-            delete from every_type where round = %1$d - 2 and id %% 3 = 0""";
-
     /** A standby sees a sequence at the end of the values that the primary has reserved. */
     private static final String CHECKSUMS = """
             select 't', md5(string_agg(n::text, ' ' order by n)) from t
@@ -128,7 +105,7 @@ final class PostgresqlSite implements DatabaseSite {
 
     @Override
     public void writeEveryType(NodeId primary, int round) throws IOException, InterruptedException {
-        Debian.must(throughPooler(EVERY_TYPE.formatted(round)));
+        Debian.must(throughPooler(everyType(round)));
     }
 
     @Override
@@ -173,5 +150,30 @@ final class PostgresqlSite implements DatabaseSite {
         }
         eventually().until(() -> neighbours.stream().noneMatch(Process::isAlive));
         neighbours.clear();
+    }
+
+    private static String everyType(int round) {
+        return """
+            do $$ begin create type mood as enum ('calm', 'busy'); create type pair as (a int, b text); create domain positive as int check (value > 0);
+              exception when duplicate_object then end $$;
+            create table if not exists every_type (id bigint generated always as identity, round int, twice int generated always as (2 * round) stored,
+              c01 bool default true, c02 int2 default -32768, c03 int8 default 9223372036854775807, c04 float4 default 1234567,
+              c05 float8 default random(), c06 numeric default 1 / 3.0, c07 money default 12.34, c08 char(3) default 'a', c09 varchar(9) default 'b',
+              c10 text default chr(26085) || chr(128512), c11 bytea default '\\x00ff', c12 date default 'infinity', c13 time default localtime,
+              c14 timetz default current_time, c15 timestamp default localtimestamp, c16 timestamptz default now(), c17 interval default '1 mon 1 us',
+              c18 uuid default gen_random_uuid(), c19 json default '{"b": 1,  "a": 2}', c20 jsonb default '[1.10]', c21 jsonpath default '$.a',
+              c22 xml default '<a/>', c23 inet default '::1', c24 cidr default '10/8', c25 macaddr default '08:00:2b:01:02:03',
+              c26 macaddr8 default '08:00:2b:01:02:03', c27 bit(3) default '101', c28 varbit default '1', c29 point default '(1,2)',
+              c30 line default '{1,2,3}', c31 lseg default '(0,0,1,1)', c32 box default '(0,0,1,1)', c33 path default '[(0,0),(1,1)]',
+              c34 polygon default '(0,0,1,1,1,0)', c35 circle default '<(0,0),1>', c36 tsvector default 'a b', c37 tsquery default 'a & b',
+              c38 int4range default '[1,2)', c39 int4multirange default '{[1,2),[3,4)}', c40 int[] default '{{1},{null}}', c41 pg_lsn default '1/1',
+              c42 pg_snapshot default '1:2:', c43 mood default 'busy', c44 pair default (1, 'a'), c45 positive default 1,
+              large oid default lo_from_bytea(0, 'large'), toasted text) partition by hash (id);
+            create table if not exists every_type_0 partition of every_type for values with (modulus 2, remainder 0);
+            create table if not exists every_type_1 partition of every_type for values with (modulus 2, remainder 1);
+            insert into every_type (round, toasted) select %1$d, (select string_agg(gen_random_uuid()::text, '') from generate_series(1, 300))
+              from generate_series(1, 4);
+            update every_type set c05 = random() where round = %1$d - 1;
+            delete from every_type where round = %1$d - 2 and id %% 3 = 0""".formatted(round);
     }
 }

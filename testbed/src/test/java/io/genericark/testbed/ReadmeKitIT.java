@@ -42,6 +42,8 @@ class ReadmeKitIT {
     private Path root;
 
     private final InetSocketAddress address = ScriptCluster.freeAddress();
+
+    @SuppressWarnings("NullAway.Init") // set by the test
     private ScriptCluster cluster;
 
     @Test
@@ -148,7 +150,7 @@ class ReadmeKitIT {
     }
 
     private boolean isListening() throws IOException {
-        try (var socket = new Socket(address.getAddress(), address.getPort())) {
+        try (var socket = new Socket(address.getHostString(), address.getPort())) {
             return socket.isConnected();
         }
     }

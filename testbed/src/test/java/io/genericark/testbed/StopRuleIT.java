@@ -141,7 +141,7 @@ class StopRuleIT {
     @Test
     void aCommandSaysThatItHasEndedByForce() throws IOException {
         for (var flag : List.of(Flag.STOP_FAILS, Flag.STOP_LIES)) {
-            var tag = new Tag("daemon-forced" + flag.ordinal());
+            var tag = new Tag(flag == Flag.STOP_FAILS ? "daemon-failing" : "daemon-lying");
             table.start(Kind.DAEMON, tag, "remove-timeout=10s");
             table.lab().set(tag, A, flag);
 

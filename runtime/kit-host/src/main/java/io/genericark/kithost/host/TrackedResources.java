@@ -32,7 +32,7 @@ final class TrackedResources {
     private final Map<String, TrackedResource> tracked = new ConcurrentHashMap<>();
     private final Map<RecoveryKit, Check> declarations = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
-    private final Map<String, CompletableFuture<Void>> discarding = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<?>> discarding = new ConcurrentHashMap<>();
 
     TrackedResources(HostSettings settings, Catalogue catalogue) {
         this.settings = settings;
@@ -89,7 +89,7 @@ final class TrackedResources {
 
     /** Call it before each action that may change something: it waits until what an earlier run has left is discarded. */
     void beforeChange(ActionRequest request) {
-        CompletableFuture<Void> earlier = discarding.remove(request.tag());
+        CompletableFuture<?> earlier = discarding.remove(request.tag());
         if (earlier != null) {
             earlier.join();
         }

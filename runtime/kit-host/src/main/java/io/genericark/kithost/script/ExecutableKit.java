@@ -373,14 +373,14 @@ public final class ExecutableKit extends ScriptKit implements Plannable, Preflig
                     ? Health.unanswered(describe(action, result))
                     : Health.unknown(describe(action, result));
         }
-        if (result.ending() != ChildResult.Ending.EXITED || cannotTell(action, result.exitCode())) {
+        if (result.ending() != ChildResult.Ending.EXITED || cannotTell(result.exitCode())) {
             return Health.unknown(describe(action, result));
         }
         return result.succeeded() ? healthy(result) : Health.failed(describe(action, result));
     }
 
     /** To a file that has a check, 3 means what it means to init scripts and {@code systemctl}: the service is stopped. */
-    private boolean cannotTell(KitAction action, int exitCode) {
+    private boolean cannotTell(int exitCode) {
         return verbs.isInitScript()
                 ? exitCode == STATUS_UNKNOWN
                 : form == Form.ONE_FILE && exitCode == UNIMPLEMENTED && !verbs.isCheckKnown();

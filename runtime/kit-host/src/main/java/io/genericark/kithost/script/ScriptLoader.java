@@ -188,7 +188,7 @@ final class ScriptLoader {
 
     /** Closes the contexts of all files that it has read and that none of these kits runs: replaced, deleted and refused ones, and helpers. */
     void closeAllBut(Collection<RecoveryKit> inUse) {
-        for (GraalPythonFile file : open) {
+        for (GraalPythonFile file : List.copyOf(open)) {
             if (inUse.stream().noneMatch(kit -> kit instanceof FunctionKit script && script.runs(file))) {
                 open.remove(file);
                 file.close();

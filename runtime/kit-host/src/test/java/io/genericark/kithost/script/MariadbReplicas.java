@@ -1,6 +1,7 @@
 package io.genericark.kithost.script;
 
 import static io.genericark.testing.Prerequisites.require;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -68,13 +69,14 @@ abstract class MariadbReplicas {
     }
 
     /** A replica gets its copy from the primary's lead, which a node calls every two seconds. */
+    @SuppressWarnings("ReferenceEquality") // the equals of the proxy itself
     private RecoveryKit leadingMeanwhile(RecoveryKit script) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             if (method.getName().equals("equals")) {
-                return proxy == arguments[0];
+                return proxy == requireNonNull(arguments)[0];
             }
             FutureTask<@Nullable Object> call = new FutureTask<>(() -> method.invoke(script, arguments));
-            if (method.getName().equals("follow") && isCopying((KitContext) arguments[0])) {
+            if (method.getName().equals("follow") && isCopying((KitContext) requireNonNull(arguments)[0])) {
                 Thread.ofPlatform().daemon().start(call);
                 await().pollInSameThread()
                         .pollInterval(Duration.ofMillis(500))
@@ -116,7 +118,7 @@ abstract class MariadbReplicas {
         require(git.waitFor() == 0, "this checkout has no commit " + commit);
         try (var entries = Files.list(scripts)) {
             for (Path entry : entries.toList()) {
-                if (!entry.getFileName().toString().matches(".*mariadb.*|ark_database")) {
+                if (!scripts.relativize(entry).toString().matches(".*mariadb.*|ark_database")) {
                     Services.run("root", List.of("rm", "-r", entry.toString()));
                 }
             }
