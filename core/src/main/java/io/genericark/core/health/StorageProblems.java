@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the definition of file systems leaves to luck: the order of their users, and the writes of a former owner. Pure. */
@@ -22,7 +21,7 @@ public final class StorageProblems {
     /** With these, only one node at a time can open the disk, or each has its own. */
     private static final Set<String> EXCLUSIVE_DISK_KITS = Set.of("drbd", "ebs-volume");
 
-    private static final Pattern BLOCK_DEVICE = Pattern.compile("/dev/(?!drbd|shm/).+|(PART)?(UUID|LABEL)=.+");
+    private static final String BLOCK_DEVICE = "/dev/(?!drbd|shm/).+|(PART)?(UUID|LABEL)=.+";
 
     private StorageProblems() {}
 
@@ -76,7 +75,7 @@ public final class StorageProblems {
     }
 
     private static boolean isUnreservedDisk(Map<String, String> parameters) {
-        return BLOCK_DEVICE.matcher(parameters.getOrDefault("device", "")).matches()
+        return parameters.getOrDefault("device", "").matches(BLOCK_DEVICE)
                 && !"bind".equals(parameters.get("type"))
                 && !"true".equals(parameters.get("reservation"));
     }

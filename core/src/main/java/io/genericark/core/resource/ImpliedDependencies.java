@@ -4,13 +4,12 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +22,16 @@ import org.jspecify.annotations.Nullable;
 public final class ImpliedDependencies {
     private static final Set<String> MOUNTING_KITS = Set.of("filesystem", "ocf:heartbeat:Filesystem");
     private static final String MOUNT_POINT = "directory";
-    private static final Pattern DECLARED_PATH = Pattern.compile("(?i).*(dir|directory|directories)");
+    private static final String DECLARED_PATH = "(?i).*(dir|directory|directories)";
 
-    private record MountPoint(NodeId node, List<String> path) {}
+    private record MountPoint(NodeId node, String path) {
+        MountPoint(NodeId node, List<String> names) {
+            this(node, String.join("/", names));
+        }
+    }
 
-    private final Map<MountPoint, List<Tag>> mounts = new HashMap<>();
+    private final Map<MountPoint, List<Tag>> mounts =
+            new TreeMap<>(Comparator.comparing(MountPoint::node).thenComparing(MountPoint::path));
     private final DependencyGraph graph;
 
     public ImpliedDependencies(Collection<Resource> resources, SortedSet<Dependency> dependencies) {
@@ -85,7 +89,7 @@ public final class ImpliedDependencies {
         if (!isMountPoint && candidates.stream().anyMatch(DependencyGraph.reach(tag, graph::parents)::contains)) {
             return null;
         }
-        var isCertain = mounts(resource) || DECLARED_PATH.matcher(parameter).matches();
+        var isCertain = mounts(resource) || parameter.matches(DECLARED_PATH);
         return new MissingDependency(tag, candidates.getFirst(), parameter, path, isCertain);
     }
 
