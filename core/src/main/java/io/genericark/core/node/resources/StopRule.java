@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * Decides when a resource has stopped on this node. A resource is <i>tracked</i> if ark has seen processes of it here, or has release steps
- * for it. Pure.
+ * for it. Processes that it has outlived for minutes do not count. Pure.
  *
  * <pre>
  *                   tracked                                          not tracked
