@@ -275,12 +275,20 @@ class CorruptStateExceptionTest {
     private static Arguments inLog(String name, String what, Edit edit) {
         return file(name, "log_inprogress", what, files -> {
             byte[] bytes = Files.readAllBytes(log(files));
-            int used = bytes.length;
-            while (used > 0 && bytes[used - 1] == 0) {
-                used--;
-            }
-            Files.write(log(files), edit.of(bytes, used));
+            Files.write(log(files), edit.of(bytes, endOfLastRecord(bytes)));
         });
+    }
+
+    /** Not the last byte that is set: a checksum may end in zeros. */
+    private static int endOfLastRecord(byte[] log) {
+        int end = log.length;
+        while (log[end - 1] == 0) {
+            end--;
+        }
+        while (!(SegmentScan.scan(Arrays.copyOf(log, end)).ending() instanceof SegmentScan.Ending.Clean)) {
+            end++;
+        }
+        return end;
     }
 
     private static Arguments file(String name, String fileName, String what, Damage damage) {
