@@ -131,6 +131,16 @@
                     <filemode>644</filemode>
                   </mapper>
                 </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/systemd/needrestart.conf</src>
+                  <dst>/etc/needrestart/conf.d/generic-ark.conf</dst>
+                  <conffile>true</conffile>
+                  <mapper>
+                    <type>perm</type>
+                    <filemode>644</filemode>
+                  </mapper>
+                </data>
                 <data><!-- manual pages and completion -->
                   <type>directory</type>
                   <src>${project.build.directory}/share</src>
@@ -215,6 +225,7 @@
                     <rule><when><prefix>/opt/ark/java/lib/jspawnhelper</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/systemd/before-</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/systemd/after-</prefix></when><mode>0755</mode><last>true</last></rule>
+                    <rule><when><prefix>/opt/ark/systemd/restart</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/scripts/demo-disk/</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/scripts/drbd/</prefix></when><mode>0755</mode><last>true</last></rule>
                     <rule><when><prefix>/opt/ark/scripts/filesystem/</prefix></when><mode>0755</mode><last>true</last></rule>
@@ -237,6 +248,15 @@
                 <entry><name>/usr/lib/systemd/system/ark.service</name><file>systemd/ark.service</file><user>root</user><group>root</group><mode>0644</mode></entry>
                 <entry><name>/usr/lib/systemd/system/ark@.service</name><file>systemd/ark@.service</file><user>root</user><group>root</group><mode>0644</mode></entry>
                 <entry><name>/usr/lib/systemd/system/ark-ui.service</name><file>systemd/ark-ui.service</file><user>root</user><group>root</group><mode>0644</mode></entry>
+                <entry>
+                  <name>/etc/needrestart/conf.d/generic-ark.conf</name>
+                  <file>systemd/needrestart.conf</file>
+                  <configuration>true</configuration>
+                  <noreplace>true</noreplace>
+                  <user>root</user>
+                  <group>root</group>
+                  <mode>0644</mode>
+                </entry>
                 <entry><!-- manual pages and completion; the directories belong to the system -->
                   <name>/usr/share</name>
                   <collect><from>${project.build.directory}/share</from><directories>false</directories></collect>

@@ -3,6 +3,7 @@ package io.genericark.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.process.CommandRun;
+import io.genericark.testing.Prerequisites;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -33,7 +34,13 @@ class PackageScriptsTest {
     private static final String MAINTENANCE = "node maintenance node-a on";
     private static final String STOP = "stop ark.service";
 
+    private static final String START = "start ark.service";
+    private static final String ALL_STOP = "they stop all services of the cluster until it is back";
+
     private final Path root;
+
+    /** What {@code ark node maintenance NODE on --wait TIME} does. It may write another mode into the file {@code mode}. */
+    private String turn = ":";
 
     PackageScriptsTest(@TempDir Path root) {
         this.root = root;
@@ -41,13 +48,15 @@ class PackageScriptsTest {
 
     @BeforeEach
     void install() throws IOException, InterruptedException {
-        for (var name : List.of("functions", "before-upgrade", "after-upgrade", "before-restart", "before-removal")) {
+        for (var name : List.of(
+                "functions", "before-upgrade", "after-upgrade", "before-restart", "before-removal", "restart")) {
             write("opt/ark/systemd/" + name, moved(Files.readString(PACKAGES.resolve("systemd/" + name))));
         }
         var pre = CommandRun.of(List.of(PACKAGES.resolve("rpm/make-pre").toString()), Duration.ofMinutes(1));
         write("opt/ark/systemd/pre", moved(pre.out()));
         Files.createDirectories(root.resolve("run/systemd/system"));
         write("calls", "");
+        write("mode", "online");
         write("bin/sleep", "#!/bin/sh\n");
         systemctlFailsAt("nothing");
     }
@@ -82,10 +91,11 @@ class PackageScriptsTest {
                 #!/bin/sh
                 case "$1 $2" in
                   'quorum status') %s ;;
-                  'node show') echo '{"mode":"online"}' ;;
+                  'node show') printf '{"mode":"%%s"}' "$(cat mode)" ;;
+                  'node maintenance') echo "$*" >>calls; [ "$4 $5" != 'on --wait' ] || { %s; } ;;
                   *) echo "$*" >>calls ;;
                 esac
-                """.formatted(quorumStatus));
+                """.formatted(quorumStatus, turn));
         var command = new ProcessBuilder("sh", "-c", "opt/ark/systemd/" + script).directory(root.toFile());
         command.environment().put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
         command.environment().put("MAINPID", "1");
@@ -158,5 +168,99 @@ class PackageScriptsTest {
                         .succeeded())
                 .isTrue();
         assertThat(calls()).contains(MAINTENANCE);
+    }
+
+    @Test
+    void aRestartOutOfTurnSaysWhatStopsAndLeavesTheOwnServicesRunning() throws Exception {
+        turn = "exit 6";
+
+        var run = run("before-restart ark.service", YES);
+
+        assertThat(run.err())
+                .contains(ALL_STOP, "/opt/ark/systemd/restart", "only the services on node-a keep running");
+        assertThat(calls()).containsSubsequence(MAINTENANCE + " --wait 2m", MAINTENANCE + " --socket");
+        assertThat(root.resolve("var/lib/ark/upgrade/restart")).hasContent("node-a online");
+    }
+
+    @Test
+    void aDrainedNodeOutOfTurnStaysAsItIs() throws Exception {
+        write("mode", "standby");
+        turn = "exit 6";
+
+        assertThat(run("before-restart ark.service", YES).err())
+                .contains(ALL_STOP)
+                .doesNotContain("keep running");
+        assertThat(calls()).doesNotContain(MAINTENANCE + " --socket");
+    }
+
+    @Test
+    void aRestartInTurnWithABusyServiceDoesNotSayThatAllServicesStop() throws Exception {
+        turn = "echo maintenance >mode; exit 6";
+
+        assertThat(run("before-restart ark.service", YES).err())
+                .contains("still being started or recovered")
+                .doesNotContain(ALL_STOP);
+    }
+
+    @Test
+    void theScriptRestartTakesItsTurnAndEndsItsMaintenance() throws Exception {
+        assertThat(run("restart 30s", YES).succeeded()).isTrue();
+
+        assertThat(calls())
+                .containsSubsequence(MAINTENANCE + " --wait 30s", STOP, START, "node maintenance node-a off");
+        assertThat(root.resolve("var/lib/ark/upgrade")).isEmptyDirectory();
+    }
+
+    @Test
+    void theScriptRestartRefusesWithoutItsTurn() throws Exception {
+        turn = "exit 6";
+
+        var run = run("restart", YES);
+
+        assertThat(run.exitCode()).hasValue(1);
+        assertThat(run.err()).contains("keeps running. Next: repeat the restart");
+        assertThat(calls()).doesNotContain(STOP, "restart", MAINTENANCE + " --socket");
+        assertThat(root.resolve("var/lib/ark/upgrade")).isEmptyDirectory();
+    }
+
+    @Test
+    void theScriptRestartLeavesNoMaintenanceBehindWhenItIsInterrupted() throws Exception {
+        turn = "kill -HUP $PPID";
+
+        assertThat(run("restart", YES).exitCode()).hasValue(1);
+
+        assertThat(calls()).contains("node maintenance node-a off").doesNotContain(STOP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart --help", "restart ark.service", "restart 1m 2m"})
+    void theScriptRestartDoesNothingWithWrongArguments(String script) throws Exception {
+        assertThat(run(script, NO).exitCode()).hasValue(2);
+        assertThat(calls()).isEmpty();
+    }
+
+    /** needrestart evaluates the file as Perl, and defers each unit that matches a key whose value is false. */
+    @Test
+    void needrestartDefersTheNodeAndTheWitnessesOnly() throws Exception {
+        Prerequisites.requireProgram("perl", "perl-base");
+        var deferred = """
+                our %nrconf; do shift or $@ and die $@;
+                for $unit (@ARGV) { print "$unit " if grep { $unit =~ $_ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}} }
+                """;
+        var file = PACKAGES.resolve("systemd/needrestart.conf").toAbsolutePath().toString();
+
+        var run = CommandRun.of(
+                List.of(
+                        "perl",
+                        "-e",
+                        deferred,
+                        file,
+                        "ark.service",
+                        "ark@office.service",
+                        "ark-ui.service",
+                        "spark.service"),
+                Duration.ofMinutes(1));
+
+        assertThat(run.out().strip()).isEqualTo("ark.service ark@office.service");
     }
 }

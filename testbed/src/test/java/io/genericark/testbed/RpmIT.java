@@ -50,6 +50,7 @@ class RpmIT {
             %%posttrans\\n%{POSTTRANS}
             %%files
             /etc/ark
+            %%config(noreplace) /etc/needrestart/conf.d/generic-ark.conf
             /opt/ark
             /usr/lib/systemd/system/*
             /usr/sbin/ark

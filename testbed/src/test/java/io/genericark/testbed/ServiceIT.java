@@ -131,6 +131,25 @@ class ServiceIT {
     }
 
     @Test
+    void theScriptRestartRefusesWhileAnotherNodeIsAway() throws Exception {
+        assertUninterrupted("/opt/ark/systemd/restart", owner -> {
+            var away = owner.equals("node-c") ? "node-b" : "node-c";
+            var before = process(owner, "AgentMain");
+            cluster.on(away, "systemctl stop ark");
+            assertThat(cluster.machines()
+                            .run(owner, "/opt/ark/systemd/restart 5s")
+                            .text())
+                    .contains("keeps running. Next: repeat the restart");
+            assertThat(process(owner, "AgentMain")).isEqualTo(before);
+
+            cluster.on(away, "systemctl start ark");
+            cluster.on(owner, "/opt/ark/systemd/restart");
+            assertThat(process(owner, "AgentMain")).isNotEqualTo(before);
+            cluster.on(owner, "cmp /opt/ark/systemd/needrestart.conf /etc/needrestart/conf.d/generic-ark.conf");
+        });
+    }
+
+    @Test
     void aStopMovesTheService() throws Exception {
         assertMoves("systemctl stop ark", owner -> {
             cluster.on(owner, "systemctl stop ark");
