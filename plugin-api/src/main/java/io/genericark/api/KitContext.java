@@ -3,6 +3,7 @@ package io.genericark.api;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 
@@ -50,6 +51,18 @@ public interface KitContext {
      */
     default Ownership ownership() {
         return Ownership.UNKNOWN;
+    }
+
+    /**
+     * The nodes of the resource that the cluster has declared lost. They may no longer act, but a machine whose programs all stand still
+     * has released nothing, and its kernel keeps answering.
+     *
+     * @return what the cluster's log said when this action began: by the name of each node, the IP addresses or host names at which the
+     *     other nodes reached it
+     * @since 0.5.0
+     */
+    default Map<String, List<String>> lostNodes() {
+        return Map.of();
     }
 
     /**

@@ -32,6 +32,7 @@ public final class ContractContext implements KitContext {
     private volatile Duration timeLeft = Duration.ofSeconds(30);
     private volatile Duration longestCall = Duration.ofMinutes(5);
     private volatile Ownership ownership = Ownership.UNKNOWN;
+    private volatile Map<String, List<String>> lostNodes = Map.of();
     private volatile Optional<Replicable.Context> replication = Optional.empty();
 
     private ContractContext(String tag, Parameters parameters) {
@@ -83,6 +84,12 @@ public final class ContractContext implements KitContext {
     /** Sets what the cluster's log says about the owners; nothing otherwise. */
     public ContractContext owned(Ownership owners) {
         this.ownership = owners;
+        return this;
+    }
+
+    /** Sets the nodes that are lost, with their addresses; none otherwise. */
+    public ContractContext afterLossOf(Map<String, List<String>> nodes) {
+        this.lostNodes = Map.copyOf(nodes);
         return this;
     }
 
@@ -150,6 +157,11 @@ public final class ContractContext implements KitContext {
     @Override
     public long epoch() {
         return 7;
+    }
+
+    @Override
+    public Map<String, List<String>> lostNodes() {
+        return lostNodes;
     }
 
     @Override

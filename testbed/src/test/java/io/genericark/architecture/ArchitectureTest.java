@@ -43,6 +43,7 @@ class ArchitectureTest {
     /** Features that Windows refuses, or in which it finds nothing. */
     private static final List<String> LINUX_ONLY = List.of(
             "authoring.conformance.", // ark kit test
+            "ipaddress.NeighbourDiscovery", // Windows sends these packets itself
             "kithost.adapter.", // OCF agents and systemd units
             "kithost.calls.FileCalls", // files of the kernel, which scripts treat differently
             "kithost.child.BundledCommands", // shell scripts for OCF agents and LifeKeeper's scripts

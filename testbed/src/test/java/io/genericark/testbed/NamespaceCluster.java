@@ -4,6 +4,8 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static io.genericark.testing.Prerequisites.require;
 
 import io.genericark.core.NodeId;
+import io.genericark.process.Signals;
+import io.genericark.process.Signals.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,6 +133,11 @@ final class NamespaceCluster implements AutoCloseable {
     void powerOff(NodeId id) throws IOException, InterruptedException {
         ip(name, "link set " + id + " down");
         node(id).kill();
+    }
+
+    /** Signals every process of the machine. After {@code STOP} only its kernel works. */
+    void signalAll(NodeId id, Signal signal) {
+        node(id).process().descendants().forEach(process -> Signals.process(process.pid(), signal));
     }
 
     /** What helps to understand a failure. */

@@ -124,7 +124,7 @@ final class Examination {
                 && wanted.duplicateCheck() == Check.ON
                 && !place.ip().isIpv6()
                 && link.can(Ability.NEIGHBOURS)) {
-            Optional<String> holder = linux.holder(link.name(), place.ip());
+            Optional<String> holder = linux.holder(link, place.ip());
             findings.add(
                     holder.isEmpty()
                             ? free(place)

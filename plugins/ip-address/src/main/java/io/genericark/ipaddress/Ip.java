@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * One IPv4 or IPv6 address. Two notations of the same address are equal.
  *
- * @param value never with a host name
+ * @param value a host name in it is ignored
  */
 record Ip(InetAddress value) {
 

@@ -26,15 +26,15 @@ import org.pf4j.Extension;
 
 /**
  * The kit {@code ip-address}. In service means that an interface of this node has the address, and that the interface is
- * connected. A quickCheck never contacts other hosts: if they do not answer, that says nothing about the address.
+ * connected. A quickCheck never fails because of other hosts: if they do not answer, that says nothing about the address.
  *
- * <p>The only state is the running announcements. Safe for any number of resources at the same time.
+ * <p>The only state is the running announcements and probes. Safe for any number of resources at the same time.
  */
 @Extension
 public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, DeepCheck, Warmable {
 
     private static final int ATTEMPTS = 3;
-    private static final Duration WARM_UP = Duration.ofSeconds(10);
+    private static final Duration OUTSIDE_OF_ACTIONS = Duration.ofSeconds(10);
     private static final Duration NETWORK_RESTART = Duration.ofSeconds(3);
     private static final ActionTimeouts TIMEOUTS = new ActionTimeouts(
             Duration.ofSeconds(30), Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(30));
@@ -48,6 +48,8 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     private final Commands commands;
     private final Optional<IpStack> windows;
     private final Announcers announcers = new Announcers();
+    private final IpRoute2 background;
+    private final LostHolders lostHolders;
 
     /** The kit as the runtime creates it. */
     public IpAddressKit() {
@@ -61,6 +63,8 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     IpAddressKit(Commands commands, Optional<NetworkAdapters> adapters) {
         this.commands = commands;
         this.windows = adapters.map(WindowsStack::new);
+        this.background = new IpRoute2(commands, announcers, () -> OUTSIDE_OF_ACTIONS, OUTSIDE_OF_ACTIONS);
+        this.lostHolders = new LostHolders(background);
     }
 
     @Override
@@ -76,7 +80,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     /** Reads the state once, so that everything is loaded for later actions. Errors are left to these. */
     @Override
     public void warmUp() throws KitException {
-        IpStack api = windows.isPresent() ? windows.get() : new IpRoute2(commands, announcers, () -> WARM_UP, WARM_UP);
+        IpStack api = windows.isPresent() ? windows.get() : background;
         IpSettings any = new IpSettings(
                 Mode.REAL,
                 Optional.empty(),
@@ -93,7 +97,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
     public void restore(KitContext ctx) throws KitException {
         IpSettings wanted = IpSettings.of(ctx.parameters());
         if (wanted.mode() == Mode.VIRTUAL) {
-            new RestoreRun(ctx, wanted, api(ctx)).run();
+            lostHolders.afterRestore(ctx, wanted, new RestoreRun(ctx, wanted, api(ctx)).run());
             return;
         }
         Decision now = decide(ctx, wanted);
@@ -131,6 +135,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
         Ip ip = wanted.virtualIp();
         IpStack api = api(ctx);
         announcers.end(ip);
+        lostHolders.end(ip);
         if (api instanceof IpRoute2 && commands.find("ip").isEmpty() && !isHere(ip)) {
             return;
         }
@@ -154,7 +159,19 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
 
     @Override
     public Health quickCheck(KitContext ctx) throws KitException {
-        return health(IpPlan.check(IpSettings.of(ctx.parameters()), api(ctx).observe()));
+        IpSettings wanted = IpSettings.of(ctx.parameters());
+        Health health = health(IpPlan.check(wanted, api(ctx).observe()));
+        return lostHolder(ctx, wanted, health).orElse(health);
+    }
+
+    /** The result of a check while a lost node also answers for the address. */
+    private Optional<Health> lostHolder(KitContext ctx, IpSettings wanted, Health local) {
+        return local instanceof Health.Healthy
+                        && windows.isEmpty()
+                        && wanted.mode() == Mode.VIRTUAL
+                        && wanted.duplicateCheck() == IpSettings.Check.ON
+                ? lostHolders.check(ctx, wanted)
+                : Optional.empty();
     }
 
     /** Also checks on the network whether another host has an IPv4 address that is in service here. This only causes a warning. */
@@ -163,6 +180,10 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
         IpSettings wanted = IpSettings.of(ctx.parameters());
         ObservedLinks observed = api(ctx).observe();
         Health health = health(IpPlan.check(wanted, observed));
+        Optional<Health> shared = lostHolder(ctx, wanted, health);
+        if (shared.isPresent()) {
+            return shared.get();
+        }
         if (!(health instanceof Health.Healthy)
                 || wanted.duplicateCheck() == IpSettings.Check.OFF
                 || !(Placement.of(wanted, observed) instanceof Placement.Place place)
@@ -171,7 +192,7 @@ public final class IpAddressKit implements RecoveryKit, Plannable, Preflight, De
                 || !place.link().can(ObservedLinks.Ability.NEIGHBOURS)) {
             return health;
         }
-        return linux.holder(place.link().name(), place.ip())
+        return linux.holder(place.link(), place.ip())
                 .filter(holder -> !observed.hasHardware(holder))
                 .map(holder -> Health.healthy(
                         "another host on the network of " + place.link().name() + " also answers for " + place.ip()

@@ -6,6 +6,8 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.LetGoStep;
 import io.genericark.ipaddress.Commands.Call;
 import io.genericark.ipaddress.Commands.Ended;
+import io.genericark.ipaddress.ObservedLinks.Link;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,8 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 
 /**
- * Accesses the network through the programs {@code ip} of iproute2, {@code arping} of iputils and {@code sysctl}, for one action.
+ * Accesses the network through the programs {@code ip} of iproute2, {@code arping} of iputils and {@code sysctl},
+ * and through {@link NeighbourDiscovery}, for one action.
  * Methods block, limited by its time. A write is made at most once, and fails INDETERMINATE if its outcome is unknown. Thread-safe.
  *
  * @param timeLeft the time left for the action
@@ -83,9 +86,17 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
         }
     }
 
-    /** The hardware address of another host with this IPv4 address. Sends one probe on the interface's network and waits a second. */
-    Optional<String> holder(String link, Ip ip) throws KitException {
-        String what = "cannot check on the network of " + link + " whether another host has " + ip;
+    /** The hardware address of another host with this address. Sends one probe on the interface's network and waits up to a second. */
+    Optional<String> holder(Link link, Ip ip) throws KitException {
+        String what = "cannot check on the network of " + link.name() + " whether another host has " + ip;
+        try {
+            return ip.isIpv6() ? NeighbourDiscovery.holder(link, ip) : holderByArp(what, link.name(), ip);
+        } catch (IOException e) {
+            throw socketFailed(what, e);
+        }
+    }
+
+    private Optional<String> holderByArp(String what, String link, Ip ip) throws KitException {
         Ended ended = commands.run(observe(what), "arping", "-D", "-c", "1", "-w", "1", "-I", link, ip.toString());
         if (ended.exit() == 0) {
             return Optional.empty();
@@ -133,6 +144,32 @@ record IpRoute2(Commands commands, Announcers announcers, Supplier<Duration> tim
                         "-I",
                         link,
                         ip.toString()));
+    }
+
+    /** Announces an address to neighbours once, and returns when that is done. */
+    void announceOnce(Link link, Ip ip) throws KitException {
+        String what = "neighbours were not notified of " + ip;
+        if (ip.isIpv6()) {
+            try {
+                NeighbourDiscovery.announce(link, ip);
+            } catch (IOException e) {
+                throw socketFailed(what, e);
+            }
+            return;
+        }
+        Ended ended = commands.run(write(what), "arping", "-q", "-A", "-c", "1", "-I", link.name(), ip.toString());
+        if (ended.exit() != 0) {
+            throw refused(what, link.name(), ended);
+        }
+    }
+
+    private static KitException socketFailed(String what, IOException e) {
+        return new KitException(
+                Kind.BROKEN,
+                what,
+                String.valueOf(e.getMessage()),
+                "check that ark runs as root, or with the capability CAP_NET_RAW",
+                e);
     }
 
     /** Uses flush, which succeeds if the address does not exist; del does not. */

@@ -111,6 +111,11 @@ record IpSettings(
         return new IpSettings(mode, ip, prefix, Optional.of(name), label, linkCheck, duplicateCheck, announcements);
     }
 
+    /** The same for an address whose other holder is known. */
+    IpSettings withoutDuplicateCheck() {
+        return new IpSettings(mode, ip, prefix, link, label, linkCheck, Check.OFF, announcements);
+    }
+
     /** The address of a virtual resource. */
     Ip virtualIp() {
         return ip.orElseThrow();

@@ -69,6 +69,11 @@ record ObservedLinks(List<Link> links, Kernel kernel) {
             return abilities.contains(ability);
         }
 
+        /** Whether the address is in one of its subnets. */
+        boolean isOnLink(Ip ip) {
+            return assignments.stream().anyMatch(it -> ip.isIn(it.ip(), it.prefix()));
+        }
+
         /** Its assignments of this address; IPv4 allows one for each prefix length. */
         List<Assignment> assignments(Ip ip) {
             return assignments.stream().filter(it -> it.ip().equals(ip)).toList();

@@ -7,7 +7,10 @@ import io.genericark.ipaddress.Decision.Presence;
 import io.genericark.ipaddress.IpChange.Add;
 import io.genericark.ipaddress.IpChange.TakeOff;
 import io.genericark.ipaddress.IpSettings.Check;
+import io.genericark.ipaddress.LostNodes.LostNode;
+import io.genericark.ipaddress.LostNodes.OtherHost;
 import io.genericark.ipaddress.ObservedLinks.Ability;
+import io.genericark.ipaddress.ObservedLinks.Link;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,8 @@ import java.util.Optional;
  * notifies the neighbours. Used once, by one thread.
  *
  * <p>Before it adds an IPv4 address, it checks on the network whether another host has it. For IPv6, and on Windows, the kernel does this itself, and
- * the restore waits for the result. An address that another host has is removed again.
+ * the restore waits for the result. An address that another host has is removed again. On Linux it is added all the same if that host is
+ * {@linkplain LostNodes a lost node}; Windows does not use an address that another host defends.
  */
 final class RestoreRun {
 
@@ -25,11 +29,13 @@ final class RestoreRun {
     private static final Duration REST = Duration.ofMillis(50);
 
     private final KitContext ctx;
-    private final IpSettings wanted;
+
     private final Ip ip;
     private final IpStack api;
     private ObservedLinks observed = new ObservedLinks(List.of());
+    private IpSettings wanted;
     private boolean added;
+    private Optional<LostNode> takenFrom = Optional.empty();
 
     RestoreRun(KitContext ctx, IpSettings wanted, IpStack api) {
         this.ctx = ctx;
@@ -38,7 +44,8 @@ final class RestoreRun {
         this.api = api;
     }
 
-    void run() throws KitException {
+    /** Returns the lost node that also has the address. */
+    Optional<LostNode> run() throws KitException {
         Decision now = observeAndPlan();
         ctx.letGo(api.releaseStep(ip));
         for (int attempt = 1;
@@ -55,6 +62,7 @@ final class RestoreRun {
         if (api instanceof IpRoute2 linux) {
             tellNeighbours(linux);
         }
+        return takenFrom;
     }
 
     private Decision observeAndPlan() throws KitException {
@@ -130,15 +138,25 @@ final class RestoreRun {
         } else if (wanted.duplicateCheck() == Check.ON
                 && observed.holding(ip).isEmpty()
                 && hasNeighbours(change.link())) {
-            Optional<String> holder = linux.holder(change.link(), ip);
-            if (holder.isPresent()) {
-                throw held(change.link(), "the host with the hardware address " + holder.get());
-            }
+            takenFrom = lostHolder(linux, change.link());
         }
         if (isFirstOfSubnet(change)) {
             ctx.gate().check();
             warnOf(() -> linux.keepOthersOfSubnet(change.link()));
         }
+    }
+
+    /** The lost node that answers for the address; empty if no host does. Fails for any other host. */
+    private Optional<LostNode> lostHolder(IpRoute2 linux, String name) throws KitException {
+        Link link = observed.link(name).orElseThrow();
+        Optional<String> hardware = linux.holder(link, ip);
+        if (hardware.isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (LostNodes.of(ctx).identify(linux, observed, link, ip, hardware.get())) {
+            case LostNode node -> Optional.of(node);
+            case OtherHost host -> throw held(name, "the host with the hardware address " + hardware.get(), host);
+        };
     }
 
     /** The kernel removes the addresses that are added to the subnet later together with this one, unless told otherwise. */
@@ -159,22 +177,34 @@ final class RestoreRun {
         api.takeOff(change);
     }
 
-    /** The kernel does not use it, but it must not remain and be used by mistake. */
+    /** The kernel does not use it, but it must not remain and be used by mistake. Returns only if it is to be taken from a lost node. */
     private void withdraw(Decision now) throws KitException {
         for (IpChange change : now.changes()) {
             if (change instanceof TakeOff it) {
                 takeOff(it);
             }
         }
-        throw held(now.changes().getFirst().link(), "another host");
+        String link = now.changes().getFirst().link();
+        LostNodes lost = LostNodes.of(ctx);
+        if (api instanceof IpRoute2 linux && !lost.isEmpty() && takenFrom.isEmpty()) {
+            takenFrom = lostHolder(linux, link);
+            if (takenFrom.isPresent()) {
+                wanted = wanted.withoutDuplicateCheck();
+                return;
+            }
+        }
+        throw held(link, "another host", lost.unidentified());
     }
 
-    private KitException held(String link, String holder) {
+    private KitException held(String link, String holder, OtherHost host) {
+        String ifLost = host.suspects().isEmpty()
+                ? ""
+                : "if that is the lost node " + String.join(" or ", host.suspects()) + ", power it off; otherwise ";
         return new KitException(
                 Kind.DENIED,
                 Placement.what(wanted),
                 holder + " on the network of " + link + " has it already",
-                "remove it there, or choose another address");
+                ifLost + "remove it there, or choose another address");
     }
 
     /** IPv6: the kernel notifies them as soon as it uses the address, if that was enabled before. */
@@ -185,12 +215,21 @@ final class RestoreRun {
         }
     }
 
-    /** IPv4, also for an address that existed already: the process that added it may have died before the announcement. */
+    /**
+     * IPv4, also for an address that existed already: the process that added it may have died before the announcement. IPv6 only if it
+     * was taken from a lost node, because the kernel announces none that it has not checked.
+     */
     private void tellNeighbours(IpRoute2 linux) throws KitException {
-        String link = observed.holding(ip).getFirst().name();
-        if (wanted.announcements() > 0 && !ip.isIpv6() && hasNeighbours(link)) {
+        Link link = observed.holding(ip).getFirst();
+        if (wanted.announcements() == 0 || !link.can(Ability.NEIGHBOURS)) {
+            return;
+        }
+        if (!ip.isIpv6()) {
             ctx.gate().check();
-            warnOf(() -> linux.announce(link, ip, wanted.announcements()));
+            warnOf(() -> linux.announce(link.name(), ip, wanted.announcements()));
+        } else if (takenFrom.isPresent()) {
+            ctx.gate().check();
+            warnOf(() -> linux.announceOnce(link, ip));
         }
     }
 

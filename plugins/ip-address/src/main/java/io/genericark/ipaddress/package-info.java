@@ -9,7 +9,9 @@
  *   <li>{@code IpSettings}: the parameters. {@code ObservedLinks}: the observed state. {@code IpChange}: the possible writes.
  *   <li>{@code IpPlan}: plans the changes and returns a {@code Decision}; {@code Placement}: finds the interface. Pure.
  *   <li>{@code IpStack}: access to the network. {@code WindowsStack} implements it, and so does {@code IpRoute2}, with {@code Commands},
- *       {@code LinksJson} and {@code Announcers}.
+ *       {@code LinksJson}, {@code Announcers} and {@code NeighbourDiscovery}.
+ *   <li>{@code LostNodes}: tells a lost node that still has the address from any other host. {@code LostHolders} and
+ *       {@code LostHolderWatch} warn and announce for as long as it answers.
  * </ul>
  *
  * <p>Depends on plugin-api, and on Jackson and {@code NetworkAdapters}, which the kit-host provides.

@@ -2,13 +2,23 @@ package io.genericark.ipaddress;
 
 import static io.genericark.testing.Prerequisites.require;
 
+import io.genericark.api.KitException;
 import io.genericark.api.LetGoStep;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -22,6 +32,7 @@ final class TwoHosts implements AutoCloseable {
     private static final List<Path> DIRECTORIES = Commands.ofThisMachine().directories();
 
     private final String name = "ark-ip-" + ProcessHandle.current().pid() + "-" + COUNT.incrementAndGet();
+    private boolean hasThird;
 
     /** To be called once before all tests of a class. */
     static void need() {
@@ -147,6 +158,82 @@ final class TwoHosts implements AutoCloseable {
         return onOther("neigh", "show", address);
     }
 
+    /** Calls the kit on a thread inside the node, where its own sockets then are, and those of the threads that it starts. */
+    <T> T inside(Callable<T> call) throws KitException {
+        FutureTask<T> task = new FutureTask<>(() -> {
+            enter("/run/netns/" + node());
+            return call.call();
+        });
+        Thread.ofPlatform().start(task);
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof KitException failure) {
+                throw failure;
+            }
+            throw new AssertionError(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(e);
+        }
+    }
+
+    private static void enter(String namespace) {
+        try (Arena arena = Arena.ofConfined()) {
+            int file = (int)
+                    libc("open", ValueLayout.ADDRESS, ValueLayout.JAVA_INT).invoke(arena.allocateFrom(namespace), 0);
+            int result = (int)
+                    libc("setns", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT).invoke(file, 0);
+            var _ = (int) libc("close", ValueLayout.JAVA_INT).invoke(file);
+            if (result != 0) {
+                throw new IOException("setns failed");
+            }
+        } catch (Throwable e) {
+            throw new AssertionError("cannot enter " + namespace, e);
+        }
+    }
+
+    @SuppressWarnings("restricted")
+    private static MethodHandle libc(String function, MemoryLayout... arguments) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(function), FunctionDescriptor.of(ValueLayout.JAVA_INT, arguments));
+    }
+
+    /** A second wire between the hosts, for heartbeats: 10.93.0.0/24 and fd93::/64 on {@code eth1}. */
+    void addSecondWire() {
+        onNode("link", "add", "eth1", "type", "veth", "peer", "name", "eth1", "netns", other());
+        for (String host : List.of(node(), other())) {
+            String number = host.equals(node()) ? "1" : "2";
+            set(host, "net/ipv6/conf/eth1/accept_dad=0");
+            onHost(host, "link", "set", "eth1", "up");
+            onHost(host, "addr", "add", "10.93.0." + number + "/24", "dev", "eth1");
+            onHost(host, "addr", "add", "fd93::" + number + "/64", "dev", "eth1", "nodad");
+        }
+    }
+
+    /** A third host on the first wire, with these addresses. */
+    void addThirdHost(String... addresses) {
+        ip("netns", "add", third());
+        hasThird = true;
+        onOther("link", "add", "third", "link", "eth0", "netns", third(), "type", "macvlan", "mode", "bridge");
+        set(third(), "net/ipv6/conf/all/accept_dad=0");
+        set(third(), "net/ipv6/conf/third/accept_dad=0");
+        onHost(third(), "link", "set", "third", "up");
+        for (String address : addresses) {
+            onHost(third(), "addr", "add", address, "dev", "third");
+        }
+    }
+
+    /** Runs {@code ip} on the third host. */
+    String onThird(String... arguments) {
+        return onHost(third(), arguments);
+    }
+
+    private String third() {
+        return name + "-c";
+    }
+
     /** Sets a kernel parameter of one host. */
     void set(String host, String parameter) {
         ip("netns", "exec", host, "sysctl", "-qw", parameter);
@@ -199,5 +286,8 @@ final class TwoHosts implements AutoCloseable {
     public void close() {
         ip("netns", "del", node());
         ip("netns", "del", other());
+        if (hasThird) {
+            ip("netns", "del", third());
+        }
     }
 }

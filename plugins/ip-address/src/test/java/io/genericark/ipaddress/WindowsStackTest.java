@@ -56,6 +56,16 @@ class WindowsStackTest {
     }
 
     @Test
+    void theRefusalNamesALostNodeThatMayHaveTheAddress() throws KitException {
+        windows.detected = DadState.FAILED;
+        var ctx = resource(Map.of("ip", "10.0.0.7")).afterLossOf(Map.of("node-b", List.of("10.0.0.12")));
+
+        assertThatThrownBy(() -> kit.restore(ctx))
+                .hasMessageContaining("if that is the lost node node-b, power it off");
+        assertThat(windows.table).containsExactly(OWN);
+    }
+
+    @Test
     void withoutTheDuplicateCheckTheAddressIsUsableAtOnce() throws KitException {
         windows.detected = DadState.FAILED;
 

@@ -11,6 +11,7 @@ import io.genericark.kitclient.protocol.Python;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
@@ -100,7 +101,8 @@ class PrepareMoveTest {
 
     private FromHost.Finished prepare(String kit, String id, String owner, String target) {
         var ownership = new Ownership(Optional.of(owner), Optional.empty(), Optional.empty(), Ownership.Cause.START);
-        var facts = new ClusterFacts(ownership, Optional.empty(), Optional.empty(), Optional.of(target), false);
+        var facts =
+                new ClusterFacts(ownership, Optional.empty(), Optional.empty(), Optional.of(target), false, Map.of());
         return host.run(kit, KitAction.PREPARE_MOVE, kit, id, facts);
     }
 }

@@ -3,6 +3,8 @@ package io.genericark.kitclient.protocol;
 import io.genericark.api.Ownership;
 import io.genericark.api.ReplicaWatcher;
 import io.genericark.api.Replicable;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,18 +14,20 @@ import java.util.Optional;
  * @param replica for {@link KitAction#WATCH_REPLICA}, this node's copy of the database that the resource depends on
  * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
  * @param isCheckDecided whether the operator has said if the check confirms a stop
+ * @param lostNodes the hosts of each lost node of the resource
  */
 public record ClusterFacts(
         Ownership ownership,
         Optional<Replicable.Context> replication,
         Optional<ReplicaWatcher.Replica> replica,
         Optional<String> target,
-        boolean isCheckDecided) {
+        boolean isCheckDecided,
+        Map<String, List<String>> lostNodes) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
-    /** While no move is prepared, and with the default policy. */
+    /** While no move is prepared and no node is lost, and with the default policy. */
     public ClusterFacts(
             Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
-        this(ownership, replication, replica, Optional.empty(), false);
+        this(ownership, replication, replica, Optional.empty(), false, Map.of());
     }
 }

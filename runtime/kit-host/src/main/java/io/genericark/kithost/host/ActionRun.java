@@ -392,6 +392,11 @@ final class ActionRun implements HostContext {
     }
 
     @Override
+    public Map<String, List<String>> lostNodes() {
+        return request.facts().lostNodes();
+    }
+
+    @Override
     public Ownership ownership() {
         return request.facts().ownership();
     }

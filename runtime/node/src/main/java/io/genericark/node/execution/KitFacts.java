@@ -15,13 +15,18 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.NodeAddress;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeSettings;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads from a state what kits are told about their resource. Pure. */
 final class KitFacts {
@@ -39,7 +44,26 @@ final class KitFacts {
                         : Optional.empty(),
                 replica(settings.self(), state, resource),
                 PlannedMoves.target(state, tag).map(NodeId::value),
-                resource.policy().checkAfterRemove() != CheckAfterRemove.AUTO);
+                resource.policy().checkAfterRemove() != CheckAfterRemove.AUTO,
+                lostNodes(settings, state, resource));
+    }
+
+    private static Map<String, List<String>> lostNodes(NodeSettings settings, ClusterState state, Resource resource) {
+        var lost = new TreeMap<String, List<String>>();
+        for (var node : state.nodes().values()) {
+            if (node.presence() == MembershipState.LOST && resource.priorities().containsKey(node.id())) {
+                var address = MemberAddresses.inForce(settings, state).get(node.id());
+                lost.put(node.id().value(), address == null ? List.of() : hosts(address));
+            }
+        }
+        return lost;
+    }
+
+    private static List<String> hosts(NodeAddress address) {
+        return Stream.concat(address.paths().stream(), Stream.of(address.consensus()))
+                .map(end -> HostPort.parse(end).host())
+                .distinct()
+                .toList();
     }
 
     /** Of several databases, the copy that is worst off. */
