@@ -13,6 +13,7 @@ import io.genericark.awssim.http.ControlApi;
 import io.genericark.awssim.http.FrontDoor;
 import io.genericark.awssim.iam.IamService;
 import io.genericark.awssim.imds.Imds;
+import io.genericark.awssim.kms.KmsService;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.model.ResourceId.TransitAttachmentId;
@@ -74,6 +75,8 @@ public final class AwsSim implements AutoCloseable {
                 new StsService(world),
                 "iam",
                 new IamService(world, faults),
+                "kms",
+                new KmsService(world),
                 "route53",
                 new Route53Service(world, options.dnsDelay()),
                 "route53resolver",

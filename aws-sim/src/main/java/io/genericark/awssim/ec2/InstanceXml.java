@@ -30,6 +30,9 @@ final class InstanceXml {
                                 .text("availabilityZoneId", zone.id())
                                 .text("tenancy", "default"))
                 .element("monitoring", () -> xml.text("state", "disabled"));
+        if (instance.market() != Instance.Market.ON_DEMAND) {
+            xml.text("instanceLifecycle", "spot");
+        }
         List<NetworkInterface> interfaces = call.region().interfacesOf(instance.id());
         if (!interfaces.isEmpty()) {
             writeNetwork(call, instance, interfaces);

@@ -70,6 +70,11 @@ final class VolumeActions {
                         new InstanceId(call.get("InstanceId")),
                         call.get("Device"),
                         call.world().volumeDelay());
+        if (call.region().volumes().get(volume).isLocked() && !call.parameters().isTrue("DryRun")) {
+            throw AwsError.badRequest(
+                    "CustomerKeyHasBeenRevoked",
+                    "Volume " + volume + " cannot be attached. The encrypted volume was unable to access the KMS key.");
+        }
         writeAttachment(call.xml(), volume, started);
     }
 
@@ -106,9 +111,10 @@ final class VolumeActions {
                 .text("availabilityZoneId", zone.id())
                 .text("status", volume.status())
                 .text("volumeType", volume.type())
-                .text("encrypted", false)
+                .text("encrypted", volume.key().isPresent())
                 .text("multiAttachEnabled", volume.multiAttach() == MultiAttach.ON)
                 .set("attachmentSet", volume.attachments(), it -> writeAttachment(xml, volume.id(), it));
+        volume.key().ifPresent(key -> xml.text("kmsKeyId", key.arn()));
         call.writeTags(volume.tags());
     }
 

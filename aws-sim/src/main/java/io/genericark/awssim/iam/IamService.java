@@ -8,12 +8,14 @@ import io.genericark.awssim.http.CommonXml;
 import io.genericark.awssim.http.Xml;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.world.AwsWorld;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * IAM with SimulatePrincipalPolicy. There are no policies: an action is denied if a {@code denied} fault applies to the caller, and
- * allowed otherwise. The principal must exist: a role of an instance, a role that was added, or any user, since every key is one.
+ * IAM with SimulatePrincipalPolicy. There are no policies: an action is denied if a {@code denied} fault applies to the caller, or by the
+ * organization's regions or a key's access, and allowed otherwise. The principal must exist: a role of an instance, a role that was added, or any user, since every key is one.
  */
 public final class IamService implements AwsService {
     private static final String NAMESPACE = "https://iam.amazonaws.com/doc/2010-05-08/";
@@ -76,11 +78,23 @@ public final class IamService implements AwsService {
 
     private void result(Xml xml, ApiCall call, String action) {
         String name = action.substring(action.indexOf(':') + 1);
-        boolean denied = faults.isDenied(name, call.scope().accessKeyId());
-        xml.text("EvalActionName", action).text("EvalDecision", denied ? "implicitDeny" : "allowed");
-        call.parameters().list("ResourceArns.member").stream()
-                .findFirst()
-                .ifPresent(arn -> xml.text("EvalResourceName", arn));
+        Optional<String> resource =
+                call.parameters().list("ResourceArns.member").stream().findFirst();
+        Optional<Boolean> byOrganization = world.accounts().allowedRegions().map(regions -> isIn(regions, call));
+        boolean allowed = !faults.isDenied(name, call.scope().accessKeyId())
+                && byOrganization.orElse(true)
+                && resource.flatMap(world::kmsKey).stream().allMatch(key -> key.iamAllows(name));
+        xml.text("EvalActionName", action).text("EvalDecision", allowed ? "allowed" : "implicitDeny");
+        resource.ifPresent(arn -> xml.text("EvalResourceName", arn));
+        byOrganization.ifPresent(
+                it -> xml.element("OrganizationsDecisionDetail", () -> xml.text("AllowedByOrganizations", it)));
+    }
+
+    private static boolean isIn(Set<String> regions, ApiCall call) {
+        return call.parameters().structures("ContextEntries.member").stream()
+                .filter(entry -> entry.get("ContextKeyName").equals("aws:RequestedRegion"))
+                .flatMap(entry -> entry.list("ContextKeyValues.member").stream())
+                .anyMatch(regions::contains);
     }
 
     @Override

@@ -24,6 +24,7 @@ public record Instance(
         State state,
         Instant stopped,
         StopProtection protection,
+        Market market,
         Tags tags)
         implements Resource {
 
@@ -56,6 +57,13 @@ public record Instance(
     public enum StopProtection {
         ON,
         OFF
+    }
+
+    /** How it was bought. */
+    public enum Market {
+        ON_DEMAND,
+        /** EC2 cannot stop it. */
+        ONE_TIME_SPOT
     }
 
     public boolean isRunning() {
@@ -102,7 +110,26 @@ public record Instance(
                 itsState,
                 itsStop,
                 itsProtection,
+                market,
                 itsTags);
+    }
+
+    public Instance with(Market changed) {
+        return new Instance(
+                id,
+                reservation,
+                vpc,
+                subnet,
+                zone,
+                imageId,
+                type,
+                roleName,
+                launchTime,
+                state,
+                stopped,
+                protection,
+                changed,
+                tags);
     }
 
     @Override

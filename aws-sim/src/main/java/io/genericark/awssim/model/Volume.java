@@ -11,6 +11,7 @@ import java.util.Optional;
  * An EBS volume. It holds no data.
  *
  * @param size in GiB
+ * @param key empty if it is not encrypted
  * @param attachments at most one, unless Multi-Attach is on
  */
 public record Volume(
@@ -19,6 +20,7 @@ public record Volume(
         String type,
         int size,
         MultiAttach multiAttach,
+        Optional<KmsKey> key,
         List<Attachment> attachments,
         Tags tags)
         implements Resource {
@@ -87,11 +89,20 @@ public record Volume(
     }
 
     public Volume withAttachments(List<Attachment> changed) {
-        return new Volume(id, zone, type, size, multiAttach, changed, tags);
+        return new Volume(id, zone, type, size, multiAttach, key, changed, tags);
+    }
+
+    public Volume with(KmsKey changed) {
+        return new Volume(id, zone, type, size, multiAttach, Optional.of(changed), attachments, tags);
+    }
+
+    /** Whether EC2 cannot use its key for the caller. */
+    public boolean isLocked() {
+        return key.filter(it -> !it.isUsable()).isPresent();
     }
 
     @Override
     public Volume withTags(Tags changed) {
-        return new Volume(id, zone, type, size, multiAttach, attachments, changed);
+        return new Volume(id, zone, type, size, multiAttach, key, attachments, changed);
     }
 }

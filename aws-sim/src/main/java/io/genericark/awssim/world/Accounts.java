@@ -4,6 +4,7 @@ import io.genericark.awssim.model.AwsError;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -29,6 +30,17 @@ public final class Accounts {
     private final Map<String, Trust> roles = new ConcurrentHashMap<>();
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
+    private volatile Optional<Set<String>> allowedRegions = Optional.empty();
+
+    /** Adds a service control policy that allows only these regions. It applies to IAM's simulator alone. */
+    public void restrictRegions(Set<String> regions) {
+        allowedRegions = Optional.of(Set.copyOf(regions));
+    }
+
+    /** Empty if the account is in no organization. */
+    public Optional<Set<String>> allowedRegions() {
+        return allowedRegions;
+    }
 
     /** Lets every caller assume a role. */
     public void addRole(String arn) {

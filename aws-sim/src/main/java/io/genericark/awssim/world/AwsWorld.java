@@ -3,6 +3,7 @@ package io.genericark.awssim.world;
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.Cidr;
 import io.genericark.awssim.model.IdSource;
+import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.model.ResourceId.SubnetId;
 import io.genericark.awssim.model.Traffic;
@@ -95,6 +96,15 @@ public final class AwsWorld {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** The KMS key with this ARN, if it encrypts a volume. */
+    public Optional<KmsKey> kmsKey(String arn) {
+        return regionNames().stream()
+                .flatMap(name -> read(name, region -> region.volumes().all()).stream())
+                .flatMap(volume -> volume.key().stream())
+                .filter(key -> key.arn().equals(arn))
+                .findFirst();
     }
 
     /** The roles that can be assumed, and the accounts of keys. */

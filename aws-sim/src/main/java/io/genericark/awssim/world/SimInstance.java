@@ -47,6 +47,11 @@ public record SimInstance(SimRegion region, InstanceId id) {
         return eni;
     }
 
+    public SimInstance market(Instance.Market market) {
+        region.change(r -> r.compute().buy(id, market));
+        return this;
+    }
+
     public SimInstance stop() {
         region.change(r -> r.compute().stop(id));
         return this;

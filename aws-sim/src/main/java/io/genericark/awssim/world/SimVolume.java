@@ -1,5 +1,6 @@
 package io.genericark.awssim.world;
 
+import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.NetworkInterface.OnTermination;
 import io.genericark.awssim.model.ResourceId.VolumeId;
 import io.genericark.awssim.model.Volume;
@@ -14,6 +15,17 @@ public record SimVolume(SimRegion region, VolumeId id) {
     public SimVolume attach(SimInstance instance, String device) {
         region.change(r -> r.storage().attach(id, instance.id(), device, Duration.ZERO));
         return this;
+    }
+
+    /** Encrypts it with a key of its own, or changes who may use that key. */
+    public SimVolume encrypt(KmsKey.Access access) {
+        region.change(r -> r.storage().encrypt(id, new KmsKey(keyArn(), access)));
+        return this;
+    }
+
+    /** The key that {@link #encrypt} uses. */
+    public String keyArn() {
+        return "arn:aws:kms:" + region.name() + ":" + AwsWorld.ACCOUNT + ":key/of-" + id;
     }
 
     /** Detaches it by force. */

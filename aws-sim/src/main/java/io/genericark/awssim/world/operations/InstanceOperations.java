@@ -104,6 +104,7 @@ public final class InstanceOperations {
                 State.RUNNING,
                 Instant.EPOCH,
                 StopProtection.OFF,
+                Instance.Market.ON_DEMAND,
                 launch.tags());
         region.instances().put(id, instance);
         for (int i = 0; i < interfaces.size(); i++) {
@@ -136,6 +137,11 @@ public final class InstanceOperations {
     /** Stops an instance that is stopping for this time. */
     public Instance stop(InstanceId id, Duration delay) {
         Instance instance = region.usable(id);
+        if (instance.market() == Instance.Market.ONE_TIME_SPOT) {
+            throw AwsError.badRequest(
+                    "UnsupportedOperation",
+                    "The Spot Instance '" + id + "' has a one-time request, and cannot be stopped.");
+        }
         if (instance.protection() == StopProtection.ON) {
             throw AwsError.badRequest(
                     "OperationNotPermitted",
@@ -173,8 +179,17 @@ public final class InstanceOperations {
         return changed;
     }
 
+    public Instance buy(InstanceId id, Instance.Market market) {
+        Instance changed = region.usable(id).with(market);
+        region.instances().put(id, changed);
+        return changed;
+    }
+
+    /** Without the use of its volumes' keys, the instance stays as it is, and the call does not say so. */
     public Instance start(InstanceId id) {
-        return change(region.usable(id), State.RUNNING);
+        boolean isLocked = region.volumes().all().stream()
+                .anyMatch(volume -> volume.attachmentTo(id).isPresent() && volume.isLocked());
+        return isLocked ? region.usable(id) : change(region.usable(id), State.RUNNING);
     }
 
     /** Terminates an instance that is shutting down for this time. */

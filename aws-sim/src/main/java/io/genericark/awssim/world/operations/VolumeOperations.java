@@ -2,6 +2,7 @@ package io.genericark.awssim.world.operations;
 
 import io.genericark.awssim.model.AwsError;
 import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.NetworkInterface.OnTermination;
 import io.genericark.awssim.model.ResourceId.InstanceId;
 import io.genericark.awssim.model.ResourceId.VolumeId;
@@ -46,8 +47,19 @@ public final class VolumeOperations {
                     "InvalidParameterCombination",
                     "The parameter multi-attach-enabled is not supported for " + type + " volumes.");
         }
-        return put(
-                new Volume(new VolumeId(region.newIds().next("vol")), zone, type, size, multiAttach, List.of(), tags));
+        return put(new Volume(
+                new VolumeId(region.newIds().next("vol")),
+                zone,
+                type,
+                size,
+                multiAttach,
+                Optional.empty(),
+                List.of(),
+                tags));
+    }
+
+    public Volume encrypt(VolumeId id, KmsKey key) {
+        return put(region.volumes().get(id).with(key));
     }
 
     /** Starts an attachment, which is {@code attaching} for this time. */
