@@ -49,7 +49,7 @@ run "with_three_variables" {
     error_message = "Only the nodes reach each other, and only at the ports of the product."
   }
   assert {
-    condition     = length(aws_iam_role_policy.virtual_ip) + length(aws_iam_role_policy.fencing) + length(aws_iam_role_policy.package) + length(aws_iam_role_policy.store_key) == 0
+    condition     = length(aws_iam_role_policy.virtual_ip) + length(aws_iam_role_policy.fencing) + length(aws_iam_role_policy.fencing_key) + length(aws_iam_role_policy.package) + length(aws_iam_role_policy.store_key) == 0
     error_message = "The role has no right that it does not need."
   }
   assert {
@@ -138,6 +138,16 @@ run "with_everything" {
       }
     }
     error_message = "The role may use the bucket's key for the store only."
+  }
+  assert {
+    condition = jsondecode(one(aws_iam_role_policy.fencing_key).policy).Statement[0] == {
+      Sid       = "UseKey"
+      Effect    = "Allow"
+      Action    = "kms:CreateGrant"
+      Resource  = "arn:aws:kms:eu-west-1:123456789012:key/1"
+      Condition = { Bool = { "kms:GrantIsForAWSResource" = "true" } }
+    }
+    error_message = "The role may start an instance whose disk has the key, and grant that key to nothing but AWS."
   }
   assert {
     condition = toset(jsondecode(one(aws_iam_role_policy.virtual_ip).policy).Statement[2].Resource) == toset([

@@ -34,6 +34,7 @@ public final class ContractContext implements KitContext {
     private volatile Ownership ownership = Ownership.UNKNOWN;
     private volatile Map<String, List<String>> lostNodes = Map.of();
     private volatile Optional<Replicable.Context> replication = Optional.empty();
+    private volatile Optional<MovePreparation.Move> move = Optional.empty();
 
     private ContractContext(String tag, Parameters parameters) {
         this.tag = tag;
@@ -90,6 +91,12 @@ public final class ContractContext implements KitContext {
     /** Sets the nodes that are lost, with their addresses; none otherwise. */
     public ContractContext afterLossOf(Map<String, List<String>> nodes) {
         this.lostNodes = Map.copyOf(nodes);
+        return this;
+    }
+
+    /** Makes this the preparation of a planned move. */
+    public ContractContext moving(MovePreparation.Move planned) {
+        this.move = Optional.of(planned);
         return this;
     }
 
@@ -172,6 +179,11 @@ public final class ContractContext implements KitContext {
     @Override
     public Optional<Replicable.Context> replication() {
         return replication;
+    }
+
+    @Override
+    public Optional<MovePreparation.Move> move() {
+        return move;
     }
 
     @Override

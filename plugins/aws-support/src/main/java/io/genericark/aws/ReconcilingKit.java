@@ -129,7 +129,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     /** Leaves the target with credentials, clients and connections. Refuses nothing: the restore reads again, and has more time. */
     @Override
-    public final void prepareMove(KitContext ctx) throws KitException {
+    public void prepareMove(KitContext ctx) throws KitException {
         if (ctx.move().filter(move -> move.side() == MovePreparation.Side.OWNER).isPresent()) {
             return;
         }

@@ -56,6 +56,7 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
                 .map(write -> new DryRuns.Attempt(
                         Trial.name(write),
                         whenRefused(write, own),
+                        Trial.expected(write),
                         () -> trier.at(write.place()).make(write)))
                 .toList();
         all.addAll(DryRuns.of(timeLeft, attempts));

@@ -1,5 +1,6 @@
 package io.genericark.crossregion;
 
+import io.genericark.aws.calls.DryRuns;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.vip.observe.Observation;
 import io.genericark.aws.vip.plan.VipChange;
@@ -18,8 +19,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Selects writes for the dry runs: of all writes that a restore may need, one of each operation for each VPC and each transit
@@ -29,6 +32,9 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
 
     /** A placeholder for another interface; no interface has this id. */
     private static final EniId ELSEWHERE = new EniId("eni-00000000");
+
+    /** A placeholder for the target of a route that does not exist yet. */
+    private static final Optional<String> NOT_CREATED = Optional.of("not created");
 
     private record Alike(Place place, String operation, String of) {}
 
@@ -43,9 +49,9 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
                 .forEach(table -> owners.put(table.id().value(), table.tgw().value()));
         List<VipChange> chosen = new ArrayList<>();
         Set<Alike> met = new HashSet<>();
-        for (VipChange change : Decision.of(wanted, seen, own, elsewhere(seen.topology()))
-                .plan()
-                .changes()) {
+        for (VipChange change : Decision.of(wanted, seen, own, elsewhere(seen.topology())).plan().changes().stream()
+                .flatMap(Trial::withReplacement)
+                .toList()) {
             String of = change instanceof RouteChange route
                     ? owners.getOrDefault(route.table().value(), "")
                     : own.id().value();
@@ -54,6 +60,30 @@ record Trial(CrossRegionSettings wanted, Observation seen, Eni own) {
             }
         }
         return chosen;
+    }
+
+    /** A route is created once, and replaced by each takeover. */
+    private static Stream<VipChange> withReplacement(VipChange change) {
+        if (!(change instanceof RouteChange it) || it.from().isPresent()) {
+            return Stream.of(change);
+        }
+        return Stream.of(
+                it,
+                new RouteChange(
+                        it.place(),
+                        it.table(),
+                        it.destination(),
+                        NOT_CREATED,
+                        it.to(),
+                        it.stage(),
+                        it.necessity(),
+                        it.after(),
+                        it.why()));
+    }
+
+    /** The codes with which EC2 may answer the dry run of a write that is not due yet. */
+    static Set<String> expected(VipChange change) {
+        return change instanceof RouteChange it && it.from().equals(NOT_CREATED) ? DryRuns.NO_ROUTE_YET : Set.of();
     }
 
     /** The action and its place, as a preflight shows them. */

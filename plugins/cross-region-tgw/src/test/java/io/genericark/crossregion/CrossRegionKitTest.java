@@ -418,4 +418,24 @@ final class CrossRegionKitTest extends KitOnSampleNet {
     private Set<String> regionsOf(String action) {
         return aws.sim().log().calls(action).stream().map(Call::region).collect(Collectors.toSet());
     }
+
+    @Test
+    void aPreflightBeforeTheFirstStartAlsoTriesWhatEachTakeoverNeeds() throws KitException {
+        net.corners().forEach(corner -> {
+            corner.table().deleteRoute(VIP);
+            corner.transitTable().deleteRoute(VIP);
+        });
+        Run run = on(net.a, "create-missing=true");
+        assertThat(run.kit().preflight(run.ctx()))
+                .extracting(Preflight.Finding::severity)
+                .containsOnly(Severity.OK);
+
+        aws.sim().faults().add(Fault.on(Fault.ANY, "ReplaceRoute").denied());
+        aws.sim().faults().add(Fault.on(Fault.ANY, "ReplaceTransitGatewayRoute").denied());
+
+        assertThat(run.kit().preflight(run.ctx()))
+                .filteredOn(finding -> finding.severity() == Severity.ERROR)
+                .extracting(finding -> finding.what().replaceFirst(" .*", ""))
+                .containsOnly("ec2:ReplaceRoute", "ec2:ReplaceTransitGatewayRoute");
+    }
 }

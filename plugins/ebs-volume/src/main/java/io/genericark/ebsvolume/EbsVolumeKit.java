@@ -20,6 +20,7 @@ import io.genericark.ebsvolume.ObservedVolume.Disk;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,9 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
             VolumeSettings.SPECS,
             new ActionTimeouts(
                     Duration.ofMinutes(5), Duration.ofSeconds(20), Duration.ofSeconds(10), Duration.ofMinutes(2)));
+
+    /** For the read before a planned move, and again for the checks. The service still runs meanwhile. */
+    private static final Duration LONGEST_STEP = Duration.ofSeconds(10);
 
     private static final String END_THE_USE = "unmount it, or deactivate what holds it, such as an LVM volume group";
 
@@ -93,12 +97,37 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
 
     @Override
     public List<Finding> preflight(KitContext ctx) throws KitException {
-        return examine(ctx, observed -> {
-            VolumeSettings settings = VolumeSettings.of(ctx.parameters());
-            VolumeApi trial = new VolumeApi(
-                    node.ec2Trial(settings.node(), observed.region(), Optional.empty(), CallBounds.of(ctx)));
-            return new VolumeExamination(settings, observed, trial).findings(ctx.timeLeft());
-        });
+        return examine(ctx, observed -> examination(ctx, observed).findings(ctx.timeLeft()));
+    }
+
+    /** The owner detaches the volume next, so the target refuses the move if it could not attach it. */
+    @Override
+    public void prepareMove(KitContext ctx) throws KitException {
+        if (ctx.move().filter(move -> move.side() == Side.OWNER).isPresent()) {
+            return;
+        }
+        Duration limit = Collections.min(List.of(LONGEST_STEP, ctx.timeLeft().dividedBy(3)));
+        ObservedVolume observed;
+        try {
+            observed = Parallel.call(limit, "reading from AWS", () -> observe(ctx));
+        } catch (KitException e) {
+            if (e.kind() == Kind.DENIED || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            ctx.log().info("the move goes on without a check of the attachment: {}", e.getMessage());
+            return;
+        }
+        examination(ctx, observed).requireAttachable(limit);
+    }
+
+    private VolumeExamination examination(KitContext ctx, ObservedVolume observed) throws KitException {
+        VolumeSettings settings = VolumeSettings.of(ctx.parameters());
+        CallBounds bounds = CallBounds.of(ctx);
+        return new VolumeExamination(
+                settings,
+                observed,
+                new VolumeApi(node.ec2Trial(settings.node(), observed.region(), Optional.empty(), bounds)),
+                node.keyAccess(settings.node(), observed.region(), bounds));
     }
 
     @Override
@@ -141,7 +170,7 @@ public final class EbsVolumeKit extends Ec2Kit<ObservedVolume, VolumeChange> imp
     protected void apply(KitContext ctx, VolumeChange change) throws KitException {
         switch (change) {
             case VolumeChange.Attach it ->
-                api(ctx, it.region()).attach(it.volume().id(), it.instance(), it.deviceName());
+                api(ctx, it.region()).attach(it.volume().id(), it.volume().key(), it.instance(), it.deviceName());
             case VolumeChange.Detach it -> detach(ctx, it);
             case VolumeChange.Transition it -> throw new IllegalArgumentException("a wait is not applied: " + it);
         }

@@ -2,7 +2,9 @@ package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.KeyAccess;
 import io.genericark.ebsvolume.ObservedVolume.Phase;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
@@ -62,7 +65,7 @@ record VolumeApi(Ec2Calls ec2) {
     }
 
     /** Fails TRANSIENT if the name is taken: another resource may just have chosen the same one. */
-    void attach(String volume, String instance, String deviceName) throws KitException {
+    void attach(String volume, Optional<String> key, String instance, String deviceName) throws KitException {
         try {
             ec2.write(
                     ATTACH,
@@ -72,6 +75,15 @@ record VolumeApi(Ec2Calls ec2) {
                             .device(deviceName)
                             .overrideConfiguration(ec2.writeLimit())));
         } catch (KitException e) {
+            if (AwsErrors.hasCode(e, Set.of(AwsErrors.KEY_REFUSED)) && key.isPresent()) {
+                throw new KitException(
+                        e.kind(),
+                        e.what(),
+                        e.why(),
+                        "allow " + KeyAccess.GRANT + " on " + key.get()
+                                + " for this node's role, and check that the key is enabled",
+                        e);
+            }
             // EC2 has no code of its own for this: it is an InvalidParameterValue
             if (e.why().contains("Attachment point " + deviceName + " is already in use")) {
                 throw new KitException(

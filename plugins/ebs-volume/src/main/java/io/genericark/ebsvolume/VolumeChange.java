@@ -5,6 +5,7 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change;
 import io.genericark.aws.Wait;
+import io.genericark.aws.calls.KeyAccess;
 import io.genericark.ebsvolume.ObservedVolume.Attachment;
 import io.genericark.ebsvolume.ObservedVolume.Volume;
 
@@ -26,7 +27,8 @@ sealed interface VolumeChange extends Change {
                     "attach to " + instance + " as " + deviceName,
                     volume.id() + " is not attached to this node's " + instance
                             + volume.key()
-                                    .map(key -> " (attaching it needs the use of KMS key " + key + ")")
+                                    .map(key ->
+                                            " (a customer managed key needs " + KeyAccess.GRANT + " on " + key + ")")
                                     .orElse(""));
         }
     }

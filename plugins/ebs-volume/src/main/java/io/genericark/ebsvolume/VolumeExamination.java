@@ -1,22 +1,75 @@
 package io.genericark.ebsvolume;
 
 import io.genericark.api.KitException;
+import io.genericark.api.KitException.Kind;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.DryRuns;
+import io.genericark.aws.calls.KeyAccess;
+import io.genericark.aws.calls.Parallel;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * What a preflight checks in addition to the plan: whether this node may attach the volume and detach it from each instance, and whether
- * those instances can have it.
+ * What a preflight checks in addition to the plan: whether this node may attach the volume, use its key, and detach it from each
+ * instance, and whether those instances can have it.
  *
  * @param trial the calls as dry runs
  */
-record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi trial) {
+record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi trial, KeyAccess keys) {
+
+    /** The volume is attached to one instance at most, so most of the calls do not fit its present state. */
+    private static final Set<String> ELSEWHERE = Set.of("VolumeInUse", "InvalidAttachment.NotFound", "IncorrectState");
+
+    /** Refuses a planned move after which this node could not attach the volume. What cannot be found out refuses nothing. */
+    void requireAttachable(Duration timeLeft) throws KitException {
+        Refusals refusals = new Refusals(wanted, seen);
+        Optional<KitException> unsuitable = refusals.unsuitable();
+        if (unsuitable.isPresent()) {
+            throw unsuitable.get();
+        }
+        if (seen.here().isPresent()) {
+            return;
+        }
+        if (seen.disk() instanceof ObservedVolume.Disk.InUse(String uses)) {
+            throw refusals.stillUsed(uses);
+        }
+        String name = refusals.freeDeviceName().orElseThrow(refusals::noDeviceName);
+        String what = wanted.volume() + " could not be attached to this node";
+        try {
+            Parallel.call(timeLeft.dividedBy(2), "the dry run", () -> {
+                attachment(name).call().make();
+                return name;
+            });
+        } catch (KitException answer) {
+            if (answer.kind() == Kind.DENIED || Thread.currentThread().isInterrupted()) {
+                throw new KitException(answer.kind(), what, answer.why(), answer.next(), answer);
+            }
+        }
+        for (Finding it : key(timeLeft.dividedBy(2))) {
+            if (it.severity() == Severity.ERROR) {
+                throw new KitException(Kind.DENIED, what, it.what() + ": " + it.why(), it.next());
+            }
+        }
+    }
+
+    private DryRuns.Attempt attachment(String deviceName) {
+        String own = seen.own().instance();
+        return new DryRuns.Attempt(
+                VolumeApi.ATTACH + " to " + own,
+                Severity.ERROR,
+                ELSEWHERE,
+                () -> trial.attach(wanted.volume(), seen.volume().key(), own, deviceName));
+    }
+
+    private List<Finding> key(Duration limit) throws KitException {
+        Optional<String> key = seen.volume().key();
+        return key.isEmpty() ? List.of() : List.of(keys.of(key.get(), Severity.ERROR, limit));
+    }
 
     /** All findings; blocks for this time at most. */
     List<Finding> findings(Duration timeLeft) throws KitException {
@@ -24,14 +77,9 @@ record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi t
         if (refusals.unsuitable().isPresent()) {
             return List.of();
         }
-        String own = seen.own().instance();
         List<Finding> findings = new ArrayList<>();
         List<DryRuns.Attempt> attempts = new ArrayList<>();
-        refusals.freeDeviceName()
-                .ifPresent(name -> attempts.add(new DryRuns.Attempt(
-                        VolumeApi.ATTACH + " to " + own,
-                        Severity.ERROR,
-                        () -> trial.attach(wanted.volume(), own, name))));
+        refusals.freeDeviceName().ifPresent(name -> attempts.add(attachment(name)));
         for (String instance : wanted.instances()) {
             unfit(instance)
                     .ifPresentOrElse(
@@ -39,9 +87,12 @@ record VolumeExamination(VolumeSettings wanted, ObservedVolume seen, VolumeApi t
                             () -> attempts.add(new DryRuns.Attempt(
                                     VolumeApi.DETACH + " from " + instance,
                                     Severity.ERROR,
+                                    ELSEWHERE,
                                     () -> trial.detach(wanted.volume(), instance, Force.NO))));
         }
-        findings.addAll(DryRuns.of(timeLeft, attempts));
+        Duration share = timeLeft.dividedBy(seen.volume().key().isPresent() ? 2 : 1);
+        findings.addAll(DryRuns.of(share, attempts));
+        findings.addAll(key(share));
         return List.copyOf(findings);
     }
 

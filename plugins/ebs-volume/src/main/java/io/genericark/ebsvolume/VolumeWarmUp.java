@@ -4,6 +4,7 @@ import io.genericark.api.KitException;
 import io.genericark.aws.calls.WarmUpClients;
 import io.genericark.ebsvolume.VolumeChange.Force;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs every call of this kit once, on fake replies. */
 final class VolumeWarmUp {
@@ -33,7 +34,7 @@ final class VolumeWarmUp {
         aws.answered(INSTANCES, () -> api.instances(List.of(INSTANCE)));
         aws.write(() -> {
             api.detach(VOLUME, INSTANCE, Force.NO);
-            api.attach(VOLUME, INSTANCE, "/dev/sdf");
+            api.attach(VOLUME, Optional.empty(), INSTANCE, "/dev/sdf");
         });
     }
 }

@@ -10,12 +10,15 @@ import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.api.MovePreparation.Move;
+import io.genericark.api.MovePreparation.Side;
 import io.genericark.api.Plannable.Step;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.standin.PolicyWatch;
 import io.genericark.awssim.faults.CallLog.Outcome;
 import io.genericark.awssim.faults.Fault;
+import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.NetworkInterface.OnTermination;
 import io.genericark.awssim.model.Volume.Guest;
 import io.genericark.awssim.model.Volume.MultiAttach;
@@ -25,6 +28,7 @@ import io.genericark.awssim.world.operations.VolumeOperations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -187,7 +191,10 @@ final class EbsVolumeKitTest {
         assertThat(catchThrowableOfType(
                                 KitException.class,
                                 () -> api.attach(
-                                        volume.id().value(), zone.a.id().value(), SDF))
+                                        volume.id().value(),
+                                        Optional.empty(),
+                                        zone.a.id().value(),
+                                        SDF))
                         .kind())
                 .isEqualTo(Kind.TRANSIENT);
     }
@@ -323,6 +330,85 @@ final class EbsVolumeKitTest {
                         "ERROR ec2:DetachVolume from " + zone.a.id(),
                         "ERROR ec2:DetachVolume from " + zone.b.id());
         assertThat(zone.writes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AWS_MANAGED,   OK,      AWS manages",
+        "BY_IAM,        OK,      IAM allows",
+        "BY_KEY_POLICY, UNKNOWN, key's policy",
+        "NONE,          ERROR,   lacks kms:CreateGrant",
+        "DISABLED,      ERROR,   Disabled"
+    })
+    void aPlannedMoveIsRefusedOnlyIfThisNodeCannotUseTheKey(KmsKey.Access access, Severity severity, String why)
+            throws KitException {
+        volume.attach(zone.b, SDF).encrypt(access);
+
+        assertThat(kit.preflight(zone.action()))
+                .filteredOn(it -> it.what().equals("kms:CreateGrant on " + volume.keyArn()))
+                .singleElement()
+                .satisfies(it -> assertThat(it.severity()).isEqualTo(severity))
+                .satisfies(it -> assertThat(it.why()).contains(why));
+        if (severity == Severity.ERROR) {
+            assertThatThrownBy(() -> prepare(Side.TARGET)).hasMessageContainingAll(volume.keyArn(), why);
+            prepare(Side.OWNER);
+            assertThat(zone.writes()).isEmpty();
+        } else {
+            prepare(Side.TARGET);
+            kit.restore(zone.action());
+            assertThat(zone.attachments()).containsExactly("a ATTACHED");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DescribeKey, kms:DescribeKey", "SimulatePrincipalPolicy, iam:SimulatePrincipalPolicy"})
+    void aKeyThatCannotBeExaminedIsUnknownAndRefusesNoMove(String denied, String advice) throws KitException {
+        volume.attach(zone.b, SDF).encrypt(KmsKey.Access.BY_IAM);
+        fault(Fault.on(Fault.ANY, denied).denied());
+
+        assertThat(problems()).containsExactly("UNKNOWN kms:CreateGrant on " + volume.keyArn());
+        assertThat(kit.preflight(zone.action())).anyMatch(it -> it.next().contains(advice));
+        prepare(Side.TARGET);
+    }
+
+    @Test
+    void aRefusedKeyIsNamedWithThePermission() throws KitException {
+        volume.encrypt(KmsKey.Access.NONE);
+
+        KitException failure = failure(zone.action());
+
+        assertThat(failure.kind()).isEqualTo(Kind.DENIED);
+        assertThat(failure).hasMessageContainingAll(volume.keyArn(), "allow kms:CreateGrant");
+    }
+
+    @Test
+    void aPlannedMoveIsRefusedIfTheAttachmentWouldFail() throws KitException {
+        volume.attach(zone.b, SDF);
+        zone.newVolume(MultiAttach.OFF).attach(zone.a, SDF);
+        assertThatThrownBy(() -> prepare(Side.TARGET, "device-name=" + SDF)).hasMessageContaining("already uses");
+        prepare(Side.TARGET, "instances=" + zone.a.id()); // the owner detaches it
+
+        fault(Fault.on(Fault.ANY, ATTACH).throttle().times(1));
+        prepare(Side.TARGET);
+        fault(Fault.on(Fault.ANY, ATTACH).lostReply().times(1));
+        prepare(Side.TARGET);
+
+        fault(Fault.on(Fault.ANY, ATTACH).denied());
+        assertThatThrownBy(() -> prepare(Side.TARGET)).hasMessageContaining("lacks ec2:AttachVolume");
+        assertThat(zone.writes()).isEmpty();
+    }
+
+    @Test
+    void dryRunsThatObjectOnlyToWhereTheVolumeIsAreExpected() throws KitException {
+        String endpoint = "endpoint=" + zone.aws.answering().endpoint();
+        assertThat(problems(endpoint)).isEmpty();
+
+        volume.attach(zone.b, SDF);
+        assertThat(problems(endpoint)).isEmpty();
+    }
+
+    private void prepare(Side side, String... changed) throws KitException {
+        kit.prepareMove(zone.action(changed).moving(new Move(side, "node-b")));
     }
 
     private List<String> problems(String... changed) throws KitException {

@@ -134,7 +134,7 @@ final class OneZone implements AutoCloseable {
     /** The calls that would change something, such as {@code DetachVolume} and {@code DetachVolume by force}. */
     List<String> writes() {
         return aws.sim().log().calls().stream()
-                .filter(call -> !call.action().startsWith("Describe")
+                .filter(call -> !call.action().matches("(Describe|Get|Simulate).*")
                         && !call.parameters().containsKey("DryRun"))
                 .map(call -> call.action() + ("true".equals(call.parameters().get("Force")) ? " by force" : ""))
                 .toList();

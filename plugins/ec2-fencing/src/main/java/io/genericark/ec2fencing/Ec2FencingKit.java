@@ -14,6 +14,7 @@ import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.DryRuns;
+import io.genericark.aws.calls.KeyAccess;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.PreflightFindings;
@@ -148,6 +149,13 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
                     "its root device is an instance store, and EC2 cannot stop such an instance",
                     "use an instance with an EBS root volume, or another fencing kit"));
         }
+        if (observed.isSpot()) {
+            findings.add(new Finding(
+                    Severity.WARNING,
+                    instance,
+                    "it is a Spot Instance, and EC2 cannot stop one that has a one-time request",
+                    InstanceApi.STOPPABLE));
+        }
         findings.add(protection(api, instance));
         InstanceApi trial = new InstanceApi(
                 node.ec2Trial(settings.node(), api.ec2().region(), Optional.empty(), CallBounds.ofCluster(ctx)),
@@ -158,6 +166,25 @@ public final class Ec2FencingKit implements RecoveryKit, Fencing, Warmable {
             attempts.add(new DryRuns.Attempt("ec2:StartInstances", Severity.WARNING, trial::start));
         }
         findings.addAll(DryRuns.of(ctx.timeLeft(), attempts));
+        if (settings.startsAgain()) {
+            findings.addAll(keys(ctx, settings, api));
+        }
+        return findings;
+    }
+
+    /** EC2 accepts a start for which it cannot use a volume's key. The instance then falls back to {@code stopped}. */
+    private List<Finding> keys(KitContext ctx, Ec2FencingSettings settings, InstanceApi api) throws KitException {
+        List<String> keys;
+        try {
+            keys = api.keys();
+        } catch (KitException e) {
+            return List.of(PreflightFindings.refused("the KMS keys of " + api.instance(), Severity.UNKNOWN, e));
+        }
+        KeyAccess access = node.keyAccess(settings.node(), api.ec2().region(), CallBounds.ofCluster(ctx));
+        List<Finding> findings = new ArrayList<>();
+        for (String key : keys) {
+            findings.add(access.of(key, Severity.WARNING, ctx.timeLeft().dividedBy(2)));
+        }
         return findings;
     }
 

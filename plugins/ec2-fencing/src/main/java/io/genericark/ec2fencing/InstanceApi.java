@@ -1,19 +1,27 @@
 package io.genericark.ec2fencing;
 
 import io.genericark.api.KitException;
+import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.Ec2Calls;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.DeviceType;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceAttributeName;
+import software.amazon.awssdk.services.ec2.model.InstanceLifecycleType;
 import software.amazon.awssdk.services.ec2.model.InstanceState;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** The EC2 calls of this kit, for one instance and one action. Methods block, limited by the time of the action. */
 record InstanceApi(Ec2Calls ec2, String instance) {
 
+    static final String STOPPABLE =
+            "use an On-Demand Instance, or a Spot Instance with a persistent request, and an EBS root volume";
+
     /** What EC2 says about the instance. */
-    record ObservedInstance(InstanceStateName state, DeviceType rootDevice) {}
+    record ObservedInstance(InstanceStateName state, DeviceType rootDevice, boolean isSpot) {}
 
     /** Empty if EC2 knows no such instance in the region, or does not show it to this caller. */
     Optional<ObservedInstance> find() throws KitException {
@@ -48,7 +56,9 @@ record InstanceApi(Ec2Calls ec2, String instance) {
 
     private static ObservedInstance observed(Instance it) {
         return new ObservedInstance(
-                state(it.state()), Optional.ofNullable(it.rootDeviceType()).orElse(DeviceType.EBS));
+                state(it.state()),
+                Optional.ofNullable(it.rootDeviceType()).orElse(DeviceType.EBS),
+                it.instanceLifecycle() == InstanceLifecycleType.SPOT);
     }
 
     private static InstanceStateName state(InstanceState state) {
@@ -59,6 +69,22 @@ record InstanceApi(Ec2Calls ec2, String instance) {
 
     /** Asks EC2 to stop the instance, and returns whether it was stopped already. Sent once. */
     boolean stop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
+        try {
+            return sendStop(shutdown);
+        } catch (KitException e) {
+            if (AwsErrors.hasCode(e, Set.of("UnsupportedOperation"))) {
+                throw new KitException(
+                        KitException.Kind.DENIED,
+                        e.what(),
+                        "EC2 cannot stop this kind of instance (" + e.why() + ")",
+                        STOPPABLE,
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private boolean sendStop(Ec2FencingSettings.Shutdown shutdown) throws KitException {
         return ec2
                 .write(
                         "ec2:StopInstances",
@@ -79,6 +105,21 @@ record InstanceApi(Ec2Calls ec2, String instance) {
                 instance + " was not started",
                 client -> client.startInstances(
                         request -> request.instanceIds(instance).overrideConfiguration(ec2.writeLimit())));
+    }
+
+    /** The KMS keys of the instance's volumes. */
+    List<String> keys() throws KitException {
+        return ec2.read(
+                "ec2:DescribeVolumes",
+                "the volumes of " + instance + " were not read",
+                client -> client
+                        .describeVolumes(request -> request.filters(Ec2Calls.filter("attachment.instance-id", instance))
+                                .overrideConfiguration(ec2.readLimit()))
+                        .volumes()
+                        .stream()
+                        .flatMap(volume -> Stream.ofNullable(volume.kmsKeyId()))
+                        .distinct()
+                        .toList());
     }
 
     /** Whether the attribute {@code disableApiStop} keeps the instance from being stopped. */

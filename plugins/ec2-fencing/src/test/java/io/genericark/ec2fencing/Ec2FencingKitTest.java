@@ -15,8 +15,12 @@ import io.genericark.aws.standin.SampleNodes;
 import io.genericark.aws.standin.SimUnderTest;
 import io.genericark.awssim.AwsSimOptions;
 import io.genericark.awssim.faults.Fault;
+import io.genericark.awssim.model.Instance;
+import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.ResourceId.InstanceId;
+import io.genericark.awssim.model.Volume;
 import io.genericark.awssim.world.AwsWorld;
+import io.genericark.awssim.world.SimInstance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -261,5 +265,46 @@ final class Ec2FencingKitTest {
         assertThat(problems()).singleElement().extracting(Finding::severity).isEqualTo(Severity.WARNING);
         kit().fence(ctx);
         assertThat(state()).isEqualTo("stopped");
+    }
+
+    @Test
+    void aSpotInstanceIsAWarningAndItsRefusalIsExplained() throws KitException {
+        target().market(Instance.Market.ONE_TIME_SPOT);
+        aws.sim()
+                .faults()
+                .add(Fault.on(Fault.ANY, "StopInstances")
+                        .error("DryRunOperation", 412)
+                        .times(1));
+
+        assertThat(problems()).singleElement().satisfies(it -> {
+            assertThat(it.severity()).isEqualTo(Severity.WARNING);
+            assertThat(it.why()).contains("Spot Instance", "one-time");
+        });
+        assertThat(refusal().kind()).isEqualTo(KitException.Kind.DENIED);
+        assertThat(refusal().next()).contains("On-Demand", "persistent");
+    }
+
+    @Test
+    void startingAgainNeedsTheKeysOfTheVolumes() throws KitException {
+        var volume = world.region(SampleNodes.REGION)
+                .volume(target().describe().zone(), Volume.MultiAttach.OFF)
+                .attach(target(), "/dev/xvda")
+                .encrypt(KmsKey.Access.NONE);
+        assertThat(problems()).as("without start-again").isEmpty();
+
+        ctx = context(nodes.a().instance(), "true");
+        assertThat(problems())
+                .extracting(it -> it.severity() + " " + it.what())
+                .containsExactly("WARNING kms:CreateGrant on " + volume.keyArn());
+        kit().fence(ctx);
+        assertThat(state()).isEqualTo("stopped");
+
+        volume.encrypt(KmsKey.Access.BY_IAM);
+        assertThat(problems()).isEmpty();
+    }
+
+    private SimInstance target() {
+        return world.region(SampleNodes.REGION)
+                .instance(new InstanceId(nodes.a().instance()));
     }
 }

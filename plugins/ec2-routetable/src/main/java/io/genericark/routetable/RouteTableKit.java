@@ -24,6 +24,7 @@ import io.genericark.aws.network.CidrBlock;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.network.KnownRoutes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,10 +105,17 @@ public final class RouteTableKit extends Ec2Kit<ObservedRoutes, RouteChange>
     private List<Finding> dryRuns(KitContext ctx, ObservedRoutes observed) throws KitException {
         RouteTableSettings settings = RouteTableSettings.of(ctx.parameters());
         VpcApi trial = trial(ctx, settings, observed.region());
-        List<DryRuns.Attempt> attempts = RouteTrial.writes(settings, observed).stream()
-                .map(write -> new DryRuns.Attempt(
-                        RouteTrial.name(settings, write), whenRefused(write, observed), () -> trial.make(write)))
-                .toList();
+        List<DryRuns.Attempt> attempts = new ArrayList<>();
+        for (RouteChange write : RouteTrial.writes(settings, observed)) {
+            attempts.add(new DryRuns.Attempt(
+                    RouteTrial.name(settings, write), whenRefused(write, observed), () -> trial.make(write)));
+            RouteTrial.replacement(write)
+                    .ifPresent(later -> attempts.add(new DryRuns.Attempt(
+                            RouteTrial.name(settings, later),
+                            Severity.ERROR,
+                            DryRuns.NO_ROUTE_YET,
+                            () -> trial.make(later))));
+        }
         return DryRuns.of(ctx.timeLeft(), attempts);
     }
 

@@ -7,6 +7,7 @@ import io.genericark.routetable.ObservedRoutes.SourceDestCheck;
 import io.genericark.routetable.ObservedRoutes.Table;
 import io.genericark.routetable.ObservedRoutes.Target;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The writes that a restore makes if another node has the VIP: for dry runs, and against old answers. Pure. */
@@ -38,6 +39,18 @@ final class RouteTrial {
                 .toList();
         return RoutePlan.of(wanted, new ObservedRoutes(observed.region(), own, observed.vpcBlocks(), tables))
                 .changes();
+    }
+
+    /** The replacement that each takeover will make of a route that this write creates. */
+    static Optional<RouteChange> replacement(RouteChange write) {
+        return write instanceof RouteChange.CreateRoute it
+                ? Optional.of(new RouteChange.ReplaceRoute(
+                        it.region(),
+                        it.table(),
+                        it.vip(),
+                        new Route(it.vip(), new Target.Eni(ELSEWHERE), ObservedRoutes.State.ACTIVE),
+                        it.to()))
+                : Optional.empty();
     }
 
     /** Those of them whose routes seem to lead to this node already. */

@@ -425,6 +425,7 @@ abstract class RouteTableKitContract extends KitOnAnAws {
                         "OK ec2:ReplaceRoute in " + vpc().tables().get(0),
                         "OK ec2:ReplaceRoute in " + vpc().tables().get(1),
                         "OK ec2:CreateRoute in " + vpc().tables().get(2),
+                        "OK ec2:ReplaceRoute in " + vpc().tables().get(2),
                         "OK ec2:ModifyNetworkInterfaceAttribute of " + eni(vpc().a()),
                         "OK clock against 127.0.0.1");
         assertThat(vpc().targets()).containsExactly(eni(vpc().b()), eni(vpc().a()), "-");

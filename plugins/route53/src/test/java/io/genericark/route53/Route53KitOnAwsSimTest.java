@@ -14,6 +14,7 @@ import io.genericark.awssim.faults.CallLog.Outcome;
 import io.genericark.awssim.faults.Fault;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
@@ -71,6 +72,15 @@ final class Route53KitOnAwsSimTest extends Route53KitContract {
         assertThat(unknown.severity()).isEqualTo(Severity.UNKNOWN);
         assertThat(unknown.next()).contains("allow iam:SimulatePrincipalPolicy");
         assertThat(aws.calls()).doesNotContain(WRITE);
+    }
+
+    @Test
+    void anOrganizationSeesTheWriteInTheRegionOfRoute53() throws KitException {
+        aws.sim().world().accounts().restrictRegions(Set.of("us-east-1"));
+        assertThat(write(on(nodes().a())).severity()).isEqualTo(Severity.OK);
+
+        aws.sim().world().accounts().restrictRegions(Set.of("ap-northeast-1"));
+        assertThat(write(on(nodes().a())).severity()).isEqualTo(Severity.UNKNOWN);
     }
 
     private static Finding write(Run run) throws KitException {

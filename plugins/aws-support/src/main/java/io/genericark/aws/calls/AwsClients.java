@@ -109,6 +109,10 @@ public final class AwsClients implements AutoCloseable {
         return client(new Key(service, place, Use.TRY), service, builder, AwsRetryStrategy.doNotRetry());
     }
 
+    KmsApi kms(Place place) {
+        return new KmsApi(http, credentialsOf(place), place);
+    }
+
     /** The difference between this node's clock and those of AWS, for the endpoints that have replied. */
     public List<Finding> clockFindings() {
         return clock.findings();

@@ -43,6 +43,9 @@ public final class AwsErrors {
     /** The JDK's HTTP client discards the body of a 401. EC2 sends 401 only for bad credentials. */
     private static final String BODILESS_AUTH_FAILURE = "HTTP 401";
 
+    /** EC2 could not use the key of a volume, whatever the reason. */
+    public static final String KEY_REFUSED = "CustomerKeyHasBeenRevoked";
+
     private static final String AUTH_FAILURE = "AuthFailure";
     /** What EC2 means by AuthFailure with status 400, for example for the Elastic IP of a load balancer. */
     private static final Entry NOT_YOURS =
@@ -59,7 +62,7 @@ public final class AwsErrors {
     /** The usual reason why a node gets no answer: its only way out was the address that moves. */
     private static final String OWN_WAY =
             "give this node its own way to AWS, which does not depend on the service's address"
-                    + " (a NAT gateway, a VPC endpoint or another public address)";
+                    + " (a VPC interface endpoint with private DNS, or another public address)";
 
     private static final Set<String> THROTTLED = Set.of(
             "RequestLimitExceeded",
@@ -135,6 +138,11 @@ public final class AwsErrors {
                 UnknownHostException.class,
                 NoRouteToHostException.class,
                 SSLHandshakeException.class);
+    }
+
+    /** Whether AWS has answered with one of these error codes. */
+    public static boolean hasCode(KitException failure, Set<String> codes) {
+        return failure.getCause() instanceof AwsServiceException error && codes.contains(codeOf(error));
     }
 
     /** Whether a failure is only throttling, which passes by itself. */
@@ -299,6 +307,10 @@ public final class AwsErrors {
                                         "%s would exceed the addresses that an interface of this instance type can have",
                                         "unassign another address, set the parameter eni to a further interface, or change the instance type")
                                 .of("PrivateIpAddressLimitExceeded"),
+                        denied(
+                                        "EC2 may not use the volume's KMS key for %s",
+                                        "allow kms:CreateGrant on that key for this node's role, and check that the key is enabled")
+                                .of(KEY_REFUSED),
                         retried("a resource that %s needs is changing state").of("IncorrectState"),
                         denied("%s rejected a parameter", "check that the resource's parameters fit together")
                                 .of("InvalidParameterValue", "InvalidParameterCombination", "InvalidInput"),

@@ -97,9 +97,11 @@ final class CallRecorder implements ExecutionInterceptor {
         Stream<String> repeated =
                 attempts.stream().limit(Math.max(0, attempts.size() - 1)).map(it -> "repeated after " + it);
         MeasuredCall call = new MeasuredCall(
-                attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME) + (isDryRun(request) ? " (dry run)" : ""),
+                attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME)
+                        + (isDryRun(request) ? MeasuredCall.DRY_RUN : ""),
                 attributes.getAttribute(AwsExecutionAttribute.AWS_REGION).id(),
                 page(request),
+                Duration.ofNanos(attributes.getAttribute(BEGAN)).toMillis(),
                 Duration.ofNanos(System.nanoTime() - attributes.getAttribute(BEGAN))
                         .toMillis(),
                 request.overrideConfiguration()

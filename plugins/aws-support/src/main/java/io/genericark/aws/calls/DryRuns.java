@@ -6,9 +6,9 @@ import io.genericark.api.Preflight.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.SdkField;
 import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.core.SdkRequest;
@@ -25,6 +25,9 @@ public final class DryRuns {
 
     static final String WOULD_SUCCEED = "DryRunOperation";
 
+    /** EC2's answers if a route that should be replaced does not exist yet. */
+    public static final Set<String> NO_ROUTE_YET = Set.of("InvalidRoute.NotFound", "InvalidParameterValue");
+
     private DryRuns() {}
 
     /**
@@ -32,9 +35,16 @@ public final class DryRuns {
      *
      * @param what the action and where, such as {@code ec2:ReplaceRoute in rtb-1}
      * @param whenRefused the severity if EC2 would refuse it
+     * @param expected the codes with which EC2 may object to a state that will be different when the write is due. It checks the
+     *     permission first
      * @param call makes it on a trier
      */
-    public record Attempt(String what, Severity whenRefused, Call call) {}
+    public record Attempt(String what, Severity whenRefused, Set<String> expected, Call call) {
+        /** A write that would succeed now. */
+        public Attempt(String what, Severity whenRefused, Call call) {
+            this(what, whenRefused, Set.of(), call);
+        }
+    }
 
     /** A call of the kit's own code. */
     @FunctionalInterface
@@ -72,7 +82,7 @@ public final class DryRuns {
         if (answer.getCause() != null && WrongTime.isReasonFor(answer.getCause())) {
             answer = answer(attempt);
         }
-        return wouldSucceed(answer)
+        return AwsErrors.hasCode(answer, Set.of(WOULD_SUCCEED)) || AwsErrors.hasCode(answer, attempt.expected())
                 ? new Finding(Severity.OK, attempt.what(), "this node may do it (dry run)", "")
                 : PreflightFindings.refused(attempt.what(), attempt.whenRefused(), answer);
     }
@@ -84,12 +94,6 @@ public final class DryRuns {
             return e;
         }
         throw new IllegalStateException(attempt.what() + " was executed instead of only tried");
-    }
-
-    private static boolean wouldSucceed(KitException e) {
-        return e.getCause() instanceof AwsServiceException answer
-                && answer.awsErrorDetails() != null
-                && WOULD_SUCCEED.equals(answer.awsErrorDetails().errorCode());
     }
 
     /** Turns every request into a dry run. A request that has none is not sent. */

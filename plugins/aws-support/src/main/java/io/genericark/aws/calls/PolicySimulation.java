@@ -4,10 +4,14 @@ import io.genericark.api.KitException;
 import io.genericark.api.Preflight.Finding;
 import io.genericark.api.Preflight.Severity;
 import io.genericark.aws.calls.AwsClients.Place;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.services.iam.IamClient;
+import software.amazon.awssdk.services.iam.model.ContextEntry;
+import software.amazon.awssdk.services.iam.model.ContextKeyTypeEnum;
 import software.amazon.awssdk.services.iam.model.EvaluationResult;
 import software.amazon.awssdk.services.iam.model.PolicyEvaluationDecisionType;
 import software.amazon.awssdk.services.sts.StsClient;
@@ -21,7 +25,24 @@ import software.amazon.awssdk.services.sts.StsClient;
 public record PolicySimulation(AwsClients clients, Place place, CallBounds bounds) {
 
     private static final String SIMULATE = "iam:SimulatePrincipalPolicy";
+    private static final String COMPARE = "compare the role's policy with `ark kit iam`";
+    /** By partition, the region in which policies see a call to a global service. */
+    private static final Map<String, String> GLOBAL_REGIONS =
+            Map.of("aws", "us-east-1", "aws-cn", "cn-northwest-1", "aws-us-gov", "us-gov-west-1");
+
     private static final Pattern SESSION = Pattern.compile("arn:([^:]+):sts::([0-9]+):assumed-role/([^/]+)/.*");
+
+    /** What IAM answers. */
+    enum Decision {
+        ALLOWED,
+        /** No policy of the role allows it. The resource's own policy still may. */
+        NOT_ALLOWED,
+        /** A policy or the permissions boundary forbids it. */
+        DENIED,
+        UNKNOWN
+    }
+
+    record Result(Decision decision, Finding finding) {}
 
     /**
      * Checks whether an action is allowed on a resource.
@@ -30,49 +51,103 @@ public record PolicySimulation(AwsClients clients, Place place, CallBounds bound
      * @param resource what follows the partition in its ARN, such as {@code route53:::hostedzone/Z1}
      */
     public Finding of(String action, String resource) {
+        return simulate(action, resource, List.of()).finding();
+    }
+
+    /** @param context what the real request would have, in addition to its region */
+    Result simulate(String action, String resource, List<ContextEntry> context) {
         try {
             String caller = caller();
             String partition = caller.split(":", 3)[1];
-            return finding(action, "arn:" + partition + ":" + resource, caller);
+            String arn = "arn:" + partition + ":" + resource;
+            String region = resource.split(":", 3)[1];
+            List<ContextEntry> all = new ArrayList<>(context);
+            all.add(entry(
+                    "aws:RequestedRegion",
+                    ContextKeyTypeEnum.STRING,
+                    region.isEmpty() ? GLOBAL_REGIONS.getOrDefault(partition, place.region()) : region));
+            return judge(action, arn, ask(action, arn, caller, all));
         } catch (KitException e) {
-            return new Finding(
-                    Severity.UNKNOWN,
+            return unknown(
                     action,
                     "it has no dry run, and the IAM policy simulation failed: " + e.why(),
                     "allow " + SIMULATE + " on this node's own role, or compare its policy with `ark kit iam`");
         }
     }
 
-    private Finding finding(String action, String resource, String caller) throws KitException {
-        List<EvaluationResult> results = AwsCall.read(SIMULATE, place.region(), action + " was not checked")
+    static ContextEntry entry(String key, ContextKeyTypeEnum type, String value) {
+        return ContextEntry.builder()
+                .contextKeyName(key)
+                .contextKeyType(type)
+                .contextKeyValues(value)
+                .build();
+    }
+
+    private List<EvaluationResult> ask(String action, String resource, String caller, List<ContextEntry> context)
+            throws KitException {
+        return AwsCall.read(SIMULATE, place.region(), action + " was not checked")
                 .run(
                         bounds,
                         () -> clients.reader(IamClient.class, IamClient::builder, place)
                                 .simulatePrincipalPolicy(request -> request.policySourceArn(principal(caller))
                                         .actionNames(action)
                                         .resourceArns(resource)
+                                        .contextEntries(context)
                                         .overrideConfiguration(bounds.read()))
                                 .evaluationResults());
-        boolean allowed = !results.isEmpty()
-                && results.stream().allMatch(it -> it.evalDecision() == PolicyEvaluationDecisionType.ALLOWED);
-        List<String> open = results.stream()
-                .flatMap(it -> it.missingContextValues().stream())
-                .toList();
-        if (allowed) {
-            return new Finding(Severity.OK, action, "IAM allows it on " + resource + " (simulation)", "");
+    }
+
+    private static Result judge(String action, String resource, List<EvaluationResult> results) {
+        if (results.isEmpty()) {
+            return unknown(action, "the IAM policy simulation gave no result", COMPARE);
         }
-        if (results.isEmpty() || !open.isEmpty()) {
-            return new Finding(
-                    Severity.UNKNOWN,
+        EvaluationResult result = results.getFirst();
+        String subject = action + " on " + resource;
+        if (result.evalDecision() == PolicyEvaluationDecisionType.ALLOWED) {
+            return new Result(
+                    Decision.ALLOWED,
+                    new Finding(Severity.OK, action, "IAM allows it on " + resource + " (simulation)", ""));
+        }
+        // the simulator does not say which conditions of the organization's policies it could not evaluate
+        if (result.organizationsDecisionDetail() != null
+                && Boolean.FALSE.equals(result.organizationsDecisionDetail().allowedByOrganizations())) {
+            return unknown(
                     action,
-                    "whether it is allowed depends on " + (open.isEmpty() ? "more" : String.join(", ", open)),
-                    "compare the role's policy with `ark kit iam`");
+                    "a service control policy of the organization denies " + subject
+                            + " in the simulation, which may misjudge the conditions of such a policy",
+                    "ask the organization's administrator whether it is allowed, and " + COMPARE);
         }
-        return new Finding(
-                Severity.ERROR,
-                action,
-                "this node's role lacks " + action + " on " + resource + " (simulation)",
-                "allow " + action + " in the role's policy");
+        if (!result.missingContextValues().isEmpty()) {
+            return unknown(
+                    action,
+                    "whether it is allowed depends on " + String.join(", ", result.missingContextValues()),
+                    COMPARE);
+        }
+        if (result.permissionsBoundaryDecisionDetail() != null
+                && Boolean.FALSE.equals(
+                        result.permissionsBoundaryDecisionDetail().allowedByPermissionsBoundary())) {
+            return refused(
+                    Decision.DENIED,
+                    action,
+                    "a permissions boundary denies " + subject,
+                    "allow " + action + " in that boundary");
+        }
+        return result.evalDecision() == PolicyEvaluationDecisionType.EXPLICIT_DENY
+                ? refused(
+                        Decision.DENIED, action, "a policy of this node's role denies " + subject, "remove that denial")
+                : refused(
+                        Decision.NOT_ALLOWED,
+                        action,
+                        "this node's role lacks " + subject,
+                        "allow " + action + " in the role's policy");
+    }
+
+    private static Result refused(Decision decision, String action, String why, String next) {
+        return new Result(decision, new Finding(Severity.ERROR, action, why + " (simulation)", next));
+    }
+
+    private static Result unknown(String action, String why, String next) {
+        return new Result(Decision.UNKNOWN, new Finding(Severity.UNKNOWN, action, why, next));
     }
 
     private String caller() throws KitException {

@@ -6,6 +6,7 @@ import io.genericark.api.Preflight.Finding;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.KeyAccess;
 import io.genericark.aws.calls.PolicySimulation;
 import io.genericark.aws.calls.Role;
 import io.genericark.aws.identity.NodeSettings.InterfaceName;
@@ -94,6 +95,11 @@ public final class AwsNode {
                 .in(region)
                 .filter(url -> !String.valueOf(url.getHost()).contains("ec2"));
         return new PolicySimulation(clients, new AwsClients.Place(region, endpoint), bounds);
+    }
+
+    /** Asks KMS and IAM about the keys of volumes, at the same endpoint as {@link #simulation}. */
+    public KeyAccess keyAccess(NodeSettings settings, String region, CallBounds bounds) {
+        return new KeyAccess(simulation(settings, region, bounds));
     }
 
     /** EC2 in a region, with the credentials of this node. */

@@ -126,7 +126,8 @@ class AwsErrorsTest {
     void noWay() {
         assertThat(AwsErrors.translate(READ, SdkClientException.create("no", new ConnectException("refused")))
                         .next())
-                .contains("does not depend on the service's address", "NAT gateway");
+                .contains("does not depend on the service's address", "interface endpoint with private DNS")
+                .doesNotContain("NAT");
     }
 
     @Test

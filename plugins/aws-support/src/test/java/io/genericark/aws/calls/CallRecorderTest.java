@@ -26,7 +26,13 @@ class CallRecorderTest {
     @Test
     void aLineNamesNoAccountResourceOrAddress() {
         var call = new MeasuredCall(
-                "A", "r", 2, 3, 4, List.of("of 123456789012 rtb-0a1b2c3d arn:aws:s3:::b 10.0.0.1 a\tb", "HTTP 503"));
+                "A",
+                "r",
+                2,
+                -7,
+                3,
+                4,
+                List.of("of 123456789012 rtb-0a1b2c3d arn:aws:s3:::b 10.0.0.1 a\tb", "HTTP 503"));
 
         assertThat(MeasuredCall.parse(call.line().strip())).isEqualTo(call);
         assertThat(call.unexpected()).containsExactly("of * * * * a*b", "HTTP 503");

@@ -24,6 +24,9 @@ public final class PolicyWatch implements AfterEachCallback, AfterAllCallback {
     /** AWS lets everybody ask who they are. */
     private static final String ALWAYS_ALLOWED = "sts:GetCallerIdentity";
 
+    /** EC2 calls this with the caller's permissions. */
+    private static final String CALLED_BY_EC2 = "kms:CreateGrant";
+
     private final IamPolicy policy;
     private final String accessKey;
     private final Set<String> used = new TreeSet<>();
@@ -55,6 +58,7 @@ public final class PolicyWatch implements AfterEachCallback, AfterAllCallback {
     @Override
     public void afterAll(ExtensionContext context) {
         if (ran.containsAll(tests(context.getRequiredTestClass()))) {
+            used.add(CALLED_BY_EC2);
             assertThat(used).as("what the kit calls").containsAll(policy.actions());
         }
     }
