@@ -75,9 +75,15 @@ final class Director {
                 stage.ask(Command.CancelDrill.of(
                         stage.log.state(), stage.log.state().drills().lastId()));
             case "fencing" -> {
-                var reason = w.takes("works") ? "" : failure(w);
+                var lies = w.takes("lies");
+                var reason = lies || w.takes("works") ? "" : failure(w);
                 w.expect("on");
-                actor(w).fencing.fail(reason);
+                var fencing = actor(w).fencing;
+                if (lies) {
+                    fencing.lie();
+                } else {
+                    fencing.fail(reason);
+                }
             }
             default -> playNode(verb, w);
         }

@@ -18,6 +18,7 @@ final class SimulatedFencing {
     private final BootClock clock;
     private final SortedMap<String, Optional<NodeEvent.FencingEnded>> attempts = new TreeMap<>();
     private String problem = "";
+    private boolean lies;
 
     SimulatedFencing(Actor self, Stage stage, BootClock clock) {
         this.self = self;
@@ -25,9 +26,16 @@ final class SimulatedFencing {
         this.clock = clock;
     }
 
+    /** From now on attempts report success, and switch nothing off. */
+    void lie() {
+        lies = true;
+        problem = "";
+    }
+
     /** From now on attempts fail for this reason; empty: they succeed. */
     void fail(String reason) {
         problem = reason;
+        lies = false;
     }
 
     void keepTo(List<FencingOrder> orders) {
@@ -54,7 +62,9 @@ final class SimulatedFencing {
         if (known == null || known.isPresent() || !self.takesPart()) {
             return;
         }
-        if (problem.isEmpty()) {
+        if (lies) {
+            stage.trace.event(self.id, order.kit() + " says that " + order.node() + " is off");
+        } else if (problem.isEmpty()) {
             stage.trace.event(self.id, "shuts " + order.node() + " down with " + order.kit());
             stage.actor(order.node()).powerOff();
             stage.spread();

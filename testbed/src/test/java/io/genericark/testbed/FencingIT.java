@@ -43,7 +43,8 @@ class FencingIT {
         awaitAnswer(cluster.node(B), "status", "fencing with power, before a takeover: it is not known whether");
 
         var offC = Files.createFile(power.resolve("off-" + C)); // the script only says so
-        assertThat(cluster.node(B).ark("node", "fence", C.value(), "--yes")).startsWith("node-c is off");
+        assertThat(cluster.node(B).ark("node", "fence", C.value(), "--yes"))
+                .contains("node-c is not confirmed off", "its heartbeats still arrive");
         assertThat(power.resolve("asked-" + C)).exists();
         Files.delete(offC);
 

@@ -5,6 +5,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.resource.Hierarchy;
@@ -42,7 +43,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fences {
 
+    /** Why a kit's success confirms nothing. */
+    public static final Message STILL_HEARD =
+            Message.of("the kit reports that it is off, but its heartbeats still arrive");
+
+    private static final int SILENT_HEARTBEATS = 4;
+
     private Fences() {}
+
+    /**
+     * How long a node must have been silent before a kit's report that it is off counts. If it is still heard twice as long after the report,
+     * the report is wrong.
+     */
+    public static long silenceNanos(Timing timing) {
+        return SILENT_HEARTBEATS * timing.heartbeatNanos();
+    }
 
     // ---- queries --------------------------------------------------------------------------------------------------
 

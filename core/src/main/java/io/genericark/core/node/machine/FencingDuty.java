@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * Shuts lost nodes down when it is this node's turn; see {@link Fences}. An attempt begins only after the log says so, and only while this
- * node holds a lease. Its result is reported until the log shows it.
+ * node holds a lease. Its result is reported until the log shows it. A node whose heartbeats arrive is not off, whatever the kit says.
  */
 final class FencingDuty {
     /** Before a node tries once more. */
@@ -122,8 +122,17 @@ final class FencingDuty {
                 && fence.incarnation() == e.incarnation()
                 && fence.attempts() == e.number()
                 && step.activity != Activity.LETTING_GO) {
-            step.ask(new Command.EndFencing(
-                    step.self, step.incarnation, e.node(), e.incarnation(), e.number(), e.outcome(), e.reason()));
+            var silence = Fences.silenceNanos(step.timing);
+            if (e.outcome() != Fence.Outcome.OFF || !step.peer(e.node()).heardWithin(silence, step.now)) {
+                report(step, e, e.outcome(), e.reason());
+            } else if (step.isOlder("heard after " + e, 2 * silence)) { // until then, the result is delivered again
+                report(step, e, Fence.Outcome.UNKNOWN, Fences.STILL_HEARD.text());
+            }
         }
+    }
+
+    private static void report(NodeStep step, NodeEvent.FencingEnded e, Fence.Outcome outcome, String reason) {
+        step.ask(new Command.EndFencing(
+                step.self, step.incarnation, e.node(), e.incarnation(), e.number(), outcome, reason));
     }
 }

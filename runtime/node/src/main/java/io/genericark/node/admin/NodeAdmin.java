@@ -143,8 +143,7 @@ final class NodeAdmin implements AdminService {
             case AdminRequest.ChangePlugin change -> plugins.change(change, AdminRequest.PluginOptions.NONE, by);
             case AdminRequest.ChangePluginWith(var change, var options) -> plugins.change(change, options, by);
             case AdminRequest.Fence(NodeId node) ->
-                new RequestedFencing(self, kitHosts)
-                        .shutDown(replicatedState.state(), report.get().quorum(), node);
+                new RequestedFencing(self, kitHosts, report, Thread::sleep).shutDown(replicatedState.state(), node);
             case AdminRequest.FormCluster form -> form(by);
             case AdminRequest.PlanRecovery _, AdminRequest.RecoverCluster _ -> recover(request, by);
             case AdminRequest.Run _ -> failed(Failure.BAD_REQUEST, "the admin server runs commands");

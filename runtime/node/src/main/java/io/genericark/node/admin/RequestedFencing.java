@@ -4,6 +4,7 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminReply.Failure;
 import io.genericark.admin.NodeReport;
 import io.genericark.core.NodeId;
+import io.genericark.core.Timing;
 import io.genericark.core.node.FencingOrder;
 import io.genericark.core.rules.Fences;
 import io.genericark.core.state.ClusterState;
@@ -14,14 +15,21 @@ import io.genericark.node.execution.FencingAttempts;
 import io.genericark.node.execution.KitAnswers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Shuts another node down because an operator asks for it. To the cluster that is a power failure like any other: it confirms nothing, and
- * shortens no wait. Blocks until the kit has finished.
+ * shortens no wait. Blocks until the kit has finished and the node is silent.
  */
-record RequestedFencing(NodeId self, FencingAttempts.Host host) {
-    AdminReply shutDown(ClusterState state, NodeReport.Quorum quorum, NodeId node) {
-        if (quorum == NodeReport.Quorum.NO) { // the other node may be part of the majority, and serve
+record RequestedFencing(NodeId self, FencingAttempts.Host host, Supplier<NodeReport> report, Pause pause) {
+    /** Lets time pass. */
+    interface Pause {
+        void sleep(long millis) throws InterruptedException;
+    }
+
+    AdminReply shutDown(ClusterState state, NodeId node) {
+        if (report.get().quorum() == NodeReport.Quorum.NO) { // the other node may be part of the majority, and serve
             return new AdminReply.Failed(Failure.NO_QUORUM, self + " reaches no majority");
         }
         var fencing = state.fencing();
@@ -49,7 +57,9 @@ record RequestedFencing(NodeId self, FencingAttempts.Host host) {
                 answer);
         try {
             var finished = answer.get();
-            return finished.outcome() == Outcome.OK ? new AdminReply.Fenced() : uncertain(node, finished.reason());
+            return finished.outcome() == Outcome.OK
+                    ? awaitSilence(node, state.timing())
+                    : uncertain(node, finished.reason());
         } catch (ExecutionException e) {
             return uncertain(node, KitAnswers.whyMissing(e));
         } catch (InterruptedException e) {
@@ -57,6 +67,24 @@ record RequestedFencing(NodeId self, FencingAttempts.Host host) {
             Thread.currentThread().interrupt();
             return uncertain(node, self + " is stopping");
         }
+    }
+
+    private AdminReply awaitSilence(NodeId node, Timing timing) throws InterruptedException {
+        var silenceMillis = TimeUnit.NANOSECONDS.toMillis(Fences.silenceNanos(timing));
+        for (var waited = 0L; isHeard(node, silenceMillis); waited += timing.heartbeatMillis()) {
+            if (waited >= 2 * silenceMillis) {
+                return uncertain(node, Fences.STILL_HEARD.text());
+            }
+            pause.sleep(timing.heartbeatMillis());
+        }
+        return new AdminReply.Fenced();
+    }
+
+    private boolean isHeard(NodeId node, long withinMillis) {
+        return report.get().peers().stream()
+                .anyMatch(peer -> peer.node().equals(node)
+                        && peer.heardMillisAgo() >= 0
+                        && peer.heardMillisAgo() <= withinMillis);
     }
 
     private static AdminReply uncertain(NodeId node, String why) {

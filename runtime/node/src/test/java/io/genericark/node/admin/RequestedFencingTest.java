@@ -3,6 +3,7 @@ package io.genericark.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
+import io.genericark.admin.NodeReport;
 import io.genericark.admin.NodeReport.Quorum;
 import io.genericark.core.NodeId;
 import io.genericark.core.Timing;
@@ -15,11 +16,13 @@ import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.node.execution.FencingAttempts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +34,9 @@ class RequestedFencingTest implements FencingAttempts.Host {
 
     private final List<NodeId> attempted = new ArrayList<>();
     private ClusterState state = ClusterState.EMPTY;
+    private boolean kitSucceeds;
+    private long nowMillis;
+    private long lastHeartbeatMillis;
 
     @BeforeEach
     void twoNodesWithFencing() {
@@ -43,17 +49,55 @@ class RequestedFencingTest implements FencingAttempts.Host {
 
     @Test
     void aNodeWithoutQuorumShutsNothingDown() {
-        assertThat(new RequestedFencing(A, this).shutDown(state, Quorum.NO, B))
+        assertThat(shutDown(Quorum.NO))
                 .isEqualTo(new AdminReply.Failed(AdminReply.Failure.NO_QUORUM, "a reaches no majority"));
         assertThat(attempted).isEmpty();
     }
 
     @Test
     void anAttemptWithoutAnAnswerConfirmsNothing() {
-        assertThat(new RequestedFencing(A, this).shutDown(state, Quorum.YES, B))
+        assertThat(shutDown(Quorum.YES))
                 .isEqualTo(new AdminReply.Failed(
                         AdminReply.Failure.UNKNOWN, "b is not confirmed off: the kit-host has ended"));
         assertThat(attempted).containsExactly(B);
+    }
+
+    @Test
+    void aNodeIsOffOnlyWhenItsHeartbeatsHaveEnded() {
+        kitSucceeds = true;
+        lastHeartbeatMillis = 100;
+        assertThat(shutDown(Quorum.YES)).isEqualTo(new AdminReply.Fenced());
+
+        lastHeartbeatMillis = Long.MAX_VALUE;
+        assertThat(shutDown(Quorum.YES))
+                .isEqualTo(new AdminReply.Failed(
+                        AdminReply.Failure.UNKNOWN,
+                        "b is not confirmed off: the kit reports that it is off, but its heartbeats still arrive"));
+    }
+
+    private AdminReply shutDown(Quorum quorum) {
+        return new RequestedFencing(A, this, () -> report(quorum), millis -> nowMillis += millis).shutDown(state, B);
+    }
+
+    private NodeReport report(Quorum quorum) {
+        var peer = new NodeReport.PeerReport(B, Math.max(0, nowMillis - lastHeartbeatMillis), 1, 1, 1, "", "");
+        return new NodeReport(
+                A,
+                1,
+                "",
+                "",
+                "",
+                0,
+                new NodeReport.Renewals(0, 0, 0),
+                quorum,
+                new NodeReport.Consensus("", "", 0, 0, 0, 0),
+                "",
+                "",
+                List.of(peer),
+                new TreeMap<>(),
+                List.of(),
+                new NodeReport.StoreReport("", 0),
+                "");
     }
 
     private void apply(Command command) {
@@ -64,7 +108,12 @@ class RequestedFencingTest implements FencingAttempts.Host {
     @Override
     public long fence(FencingOrder order, CompletableFuture<FromHost.Finished> answer) {
         attempted.add(order.node());
-        answer.completeExceptionally(new IOException("the kit-host has ended"));
+        if (kitSucceeds) {
+            answer.complete(new FromHost.Finished(
+                    1, Outcome.OK, "", "", 0, Optional.empty(), List.of(), List.of(), List.of(), "", List.of()));
+        } else {
+            answer.completeExceptionally(new IOException("the kit-host has ended"));
+        }
         return 1;
     }
 
