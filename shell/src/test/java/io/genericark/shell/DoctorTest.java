@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
+import io.genericark.api.Preflight.Finding;
+import io.genericark.api.Preflight.Severity;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
@@ -135,6 +137,35 @@ class DoctorTest {
             assertThat(ran.code()).isZero();
             assertThat(ran.out()).contains("note: on node-a, the guard is weaker: only version 1. Next: reboot");
         }
+    }
+
+    @Test
+    void theDoctorWarnsOfSeveralRegionsWithTheTimingOfOneAndOfAMajorityInOne() {
+        cluster.examinationShows(new AdminReply.Examined(List.of()));
+        cluster.submit(new Command.SetSite(FakeCluster.A, "eu-west-1"));
+        cluster.submit(new Command.SetSite(FakeCluster.B, "eu-west-1"));
+        cluster.submit(new Command.SetSite(FakeCluster.C, "cellar"));
+        assertThat(ark("doctor").out()).doesNotContain("region");
+
+        cluster.submit(new Command.SetSite(FakeCluster.C, "eu-north-1"));
+        var ran = ark("doctor");
+
+        assertThat(ran.code()).isZero();
+        assertThat(ran.out())
+                .contains("the timing is meant for one", "Next: ark cluster set timing wan [ARK1285]")
+                .containsOnlyOnce("does not survive")
+                .contains("the loss of region eu-west-1: it has 2 of the 3 votes");
+    }
+
+    @Test
+    void aLongFindingDoesNotPadTheOthers() {
+        var findings = List.of(
+                new Finding(Severity.OK, "AWS state", "it was read", ""),
+                new Finding(Severity.WARNING, "route ".repeat(60).strip(), "it is missing", ""));
+        cluster.examinationShows(new AdminReply.Examined(
+                List.of(new AdminReply.Examination(new Tag("vip"), "cross-region-tgw", "OK", "", findings))));
+
+        assertThat(ark("doctor").out()).contains("ok       AWS state  it was read\n", "route  it is missing\n");
     }
 
     @Test

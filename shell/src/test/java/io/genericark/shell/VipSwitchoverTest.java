@@ -187,6 +187,20 @@ class VipSwitchoverTest {
     }
 
     @Test
+    void theDoctorLearnsTheRegionsOfTheNodesFromTheKit() {
+        restore("cross-region-tgw");
+
+        assertThat(ark("doctor", "--aws").out())
+                .contains("warning: the nodes are in several regions, but the timing is meant for one")
+                .doesNotContain("does not survive");
+
+        cluster.topology = "{}";
+        var blind = ark("doctor", "--aws");
+        assertThat(blind.out()).doesNotContain("several regions");
+        assertThat(blind.err()).contains("not all regions of the voters are known");
+    }
+
+    @Test
     void aVipInOneVpcIsVerifiedAlthoughItsOwnerHasNoTag() {
         restore("ec2-routetable");
         var enis = sample.topology().enis().stream()

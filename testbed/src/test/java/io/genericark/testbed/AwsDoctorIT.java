@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.faults.Fault;
+import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.Tags;
 import io.genericark.awssim.model.Volume;
 import io.genericark.awssim.world.AwsWorld;
@@ -14,7 +15,9 @@ import io.genericark.awssim.world.elb.HealthCheck;
 import io.genericark.awssim.world.elb.TargetGroup.TargetType;
 import io.genericark.demo.cluster.FreePorts;
 import io.genericark.demo.cluster.Installation;
+import io.genericark.process.Platform;
 import io.genericark.shell.ArkMain;
+import io.genericark.shell.setup.Interview;
 import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code ark doctor --aws FILE} against aws-sim, without a node. */
 class AwsDoctorIT {
     private static final String REGION = "ap-northeast-1";
+    private static final String FAR = "ap-northeast-3";
     private static final String STORE = "s3://votes/ark?region=" + REGION;
     private static final String VIP = "resource create vip --kit ec2-routetable vip=10.99.0.10\n";
 
@@ -153,6 +157,35 @@ class AwsDoctorIT {
     }
 
     @Test
+    void showsTheLimitsOfTheConfiguredNodeAndWarnsOfItsRegions() throws Exception {
+        var farVpc = world.region(FAR).vpc("10.3.0.0/16");
+        var far = farVpc.subnet("10.3.1.0/24", FAR + "a").instance("node-c");
+        var volume = world.region(REGION)
+                .volume(subnet.zone(), Volume.MultiAttach.OFF)
+                .encrypt(KmsKey.Access.NONE);
+        Files.writeString(directory.resolve("ark.conf"), """
+                ark.cluster.name = test
+                ark.node.name = node-a
+                ark.nodes = [{ name = node-a, address = "127.0.0.1:7400" }, { name = node-c, address = "127.0.0.2:7400" }]
+                ark.store = "%s"
+                ark.timing.profile = store
+                ark.quorum-loss-action = osu
+                """.formatted(STORE));
+        var definition = """
+                resource create far --kit cross-region-tgw vip=10.99.0.10 regions=%s nodes=node-a=%s,node-c=%s
+                resource create disk --kit ebs-volume volume=%s instances=%s
+                """.formatted(FAR, own.eniId(), far.eniId(), volume.id(), own.id());
+
+        assertThat(doctor(definition, "--store", STORE, "--config", "ark.conf").text())
+                .contains("far (cross-region-tgw) on node-a", "Next: ark init --timing wan")
+                .contains("the loss of region " + REGION + ": it has 2 of the 3 votes")
+                .contains("lacks kms:CreateGrant on " + volume.keyArn())
+                .containsPattern("GetObject .* 375 ms")
+                .containsPattern("all reads +" + FAR + " .* 3000 ms")
+                .doesNotContainPattern("all reads +" + REGION);
+    }
+
+    @Test
     void aMisspeltKitIsUnknown() throws Exception {
         var output = doctor(VIP + """
                 resource create typo --kit ec2-routetabel
@@ -161,7 +194,11 @@ class AwsDoctorIT {
                 """, "--timing", "wan");
 
         assertThat(output.code()).as(output.text()).isEqualTo(3);
-        assertThat(output.text()).contains("kit ec2-routetabel", ": unit (systemd:nginx), web (http-echo)");
+        assertThat(output.text())
+                .contains(
+                        "vip (ec2-routetable) on " + Interview.shortName(Platform.CURRENT.hostName()),
+                        "kit ec2-routetabel",
+                        ": unit (systemd:nginx), web (http-echo)");
     }
 
     @Test

@@ -10,13 +10,15 @@ import java.util.Locale;
 
 /** The findings of a preflight, as a table. */
 public final class FindingsText {
+    private static final int WIDEST_CHECK = 50;
+
     private FindingsText() {}
 
     public static String of(List<Finding> findings, Page page) {
         if (findings.isEmpty()) {
             return "";
         }
-        var table = new Table("", "CHECK", "RESULT");
+        var table = new Table("", "CHECK", "RESULT").aligningUpTo(WIDEST_CHECK);
         findings.forEach(f -> table.row(
                 cell(page.say(f.severity().name().toLowerCase(Locale.ROOT)), tone(f)),
                 cell(page.relay(f.what())),

@@ -15,6 +15,7 @@ public final class Table {
     public record Cell(String text, Tone tone) {}
 
     private final List<List<Cell>> rows = new ArrayList<>();
+    private int widestAligned = Integer.MAX_VALUE;
 
     public Table(String... headings) {
         rows.add(Stream.of(headings).map(heading -> cell(heading, Tone.HEADING)).toList());
@@ -26,6 +27,12 @@ public final class Table {
 
     public static Cell cell(String text, Tone tone) {
         return new Cell(text, tone);
+    }
+
+    /** A wider cell does not widen its column; it moves the rest of its own row. */
+    public Table aligningUpTo(int columns) {
+        widestAligned = columns;
+        return this;
     }
 
     /** Adds a row. A value that is no {@link Cell} is shown as plain text. */
@@ -58,11 +65,12 @@ public final class Table {
         return text.chars().anyMatch(Character::isLowerCase) ? text : page.say(text);
     }
 
-    private static int[] widths(List<List<Cell>> rows) {
+    private int[] widths(List<List<Cell>> rows) {
         var widths = new int[rows.getFirst().size()];
         for (var row : rows) {
             for (var i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], Columns.of(row.get(i).text()));
+                var width = Columns.of(row.get(i).text());
+                widths[i] = width > widestAligned ? widths[i] : Math.max(widths[i], width);
             }
         }
         return widths;
@@ -74,8 +82,9 @@ public final class Table {
         for (var i = 0; i < widths.length - 1; i++) {
             var cell = row.get(i);
             before.append(page.paint().apply(cell.tone(), cell.text()));
-            before.append(" ".repeat(widths[i] - Columns.of(cell.text()))).append(GAP);
-            column += widths[i] + GAP.length();
+            var width = Math.max(widths[i], Columns.of(cell.text()));
+            before.append(" ".repeat(width - Columns.of(cell.text()))).append(GAP);
+            column += width + GAP.length();
         }
         var last = row.getLast();
         var room = page.width() - column;

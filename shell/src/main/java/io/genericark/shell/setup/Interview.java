@@ -20,7 +20,7 @@ public record Interview(Questions questions, MachineAddresses here, String host)
 
     /** The cluster with its nodes; this machine is the first one. */
     public ClusterSettings nodes(ClusterSettings cluster, Ports ports) {
-        var name = until("Name of this node", shortName(), text -> NameRules.checked(text, "a node"));
+        var name = until("Name of this node", shortName(host), text -> NameRules.checked(text, "a node"));
         questions.say("This machine has " + here.text() + ".");
         var self = until(
                 "Its address; if the nodes share several networks, one in each: A,B",
@@ -98,7 +98,8 @@ public record Interview(Questions questions, MachineAddresses here, String host)
         return cluster;
     }
 
-    private String shortName() {
+    /** The name of a node on a machine of this name. */
+    public static String shortName(String host) {
         var name = host.replaceFirst("\\..*", "");
         return NameRules.is(name) ? name : "node-a";
     }

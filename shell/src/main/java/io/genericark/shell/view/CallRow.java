@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,35 @@ public record CallRow(
                             .flatMap(call -> call.unexpected().stream())
                             .distinct()
                             .toList()));
+        });
+        return List.copyOf(rows);
+    }
+
+    /** One row for all reads in each other region: a takeover gives them together the time of a single read. */
+    public static List<CallRow> ofOtherRegions(String kit, List<MeasuredCall> calls, Optional<String> own) {
+        var reads = calls.stream()
+                .filter(call -> !call.isDryRun() && call.limitMillis() > 0)
+                .collect(Collectors.groupingBy(MeasuredCall::region, TreeMap::new, Collectors.toList()));
+        if (reads.size() < 2) {
+            return List.of();
+        }
+        own.ifPresent(reads::remove);
+        var rows = new ArrayList<CallRow>();
+        reads.forEach((region, all) -> {
+            var first = Collections.min(all, Comparator.comparingLong(MeasuredCall::beganMillis));
+            var end = all.stream()
+                    .mapToLong(call -> call.beganMillis() + call.millis())
+                    .max()
+                    .orElseThrow();
+            rows.add(new CallRow(
+                    kit,
+                    "all reads",
+                    region,
+                    all.size(),
+                    0,
+                    end - first.beganMillis(),
+                    first.limitMillis(),
+                    List.of()));
         });
         return List.copyOf(rows);
     }

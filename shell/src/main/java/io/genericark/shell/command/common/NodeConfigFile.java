@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the configuration of this machine's node, for commands that read its files and also work while it is stopped. */
 public final class NodeConfigFile {
-    static final Path USUAL = Platform.CURRENT.configDirectory().resolve("ark.conf");
+    public static final Path USUAL = Platform.CURRENT.configDirectory().resolve("ark.conf");
 
     private NodeConfigFile() {}
 

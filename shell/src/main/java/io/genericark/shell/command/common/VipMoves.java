@@ -32,6 +32,11 @@ public record VipMoves(Ark ark) {
     /** The kit whose VIPs may have no path to another node. */
     private static final String KIT = "cross-region-tgw";
 
+    /** Whether this is the kit that routes VIPs across regions. */
+    public static boolean crossesRegions(String kit) {
+        return KitCompatibility.bare(kit).equals(KIT);
+    }
+
     /** One write in AWS. */
     public record Write(Tag tag, String operation, String target, String change) {
         private static Write of(Tag tag, VipChange change) {
@@ -93,7 +98,7 @@ public record VipMoves(Ark ark) {
         }
         var writes = new ArrayList<Write>();
         for (var tag : hierarchy.members()) {
-            if (KitCompatibility.bare(Lookup.resource(snapshot, tag).kit()).equals(KIT)) {
+            if (crossesRegions(Lookup.resource(snapshot, tag).kit())) {
                 var move = move(snapshot, tag, owner, to);
                 writes.addAll(move.writes());
                 report(tag, to, move.cutOff(), anyway);

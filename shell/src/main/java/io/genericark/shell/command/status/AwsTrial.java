@@ -6,6 +6,7 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.authoring.KitChoice;
 import io.genericark.authoring.Scratch;
 import io.genericark.aws.calls.MeasuredCall;
+import io.genericark.aws.vip.snapshot.Snapshot;
 import io.genericark.config.TimingConfig;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
@@ -16,13 +17,17 @@ import io.genericark.kitclient.TrialHost;
 import io.genericark.kitclient.protocol.ActionRequest;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
+import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.process.Platform;
 import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.cluster.DraftCluster;
 import io.genericark.shell.command.common.LocalKits;
+import io.genericark.shell.command.common.VipMoves;
 import io.genericark.shell.definition.Definition;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.CallRow;
+import io.genericark.shell.view.NodeRegions;
+import io.genericark.shell.view.ProblemRow;
 import io.genericark.store.ReadAnswer;
 import io.genericark.store.aws.AwsEnvironment;
 import io.genericark.store.objects.StoreAddress;
@@ -34,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** Runs the checks of the AWS kits and reads the store, without a node, and measures their calls. Changes nothing. For one thread; blocks. */
@@ -48,6 +54,8 @@ final class AwsTrial {
     private final List<Examination> examinations = new ArrayList<>();
     private final List<CallRow> calls = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
+    private NodeRegions regions = new NodeRegions(Map.of());
+    private Optional<StoreAddress.InS3> store = Optional.empty();
     private long actions;
 
     private record Check(
@@ -56,7 +64,12 @@ final class AwsTrial {
     private record Round(FromHost.Finished result, List<MeasuredCall> calls) {}
 
     /** @param skipped the resources whose kits are not among the AWS kits, and those of other nodes */
-    record Result(NodeId on, List<Examination> examinations, List<String> skipped, List<CallRow> calls) {}
+    record Result(
+            NodeId on,
+            List<Examination> examinations,
+            List<String> skipped,
+            List<CallRow> calls,
+            List<ProblemRow> warnings) {}
 
     AwsTrial(NodeId self, TimingConfig timing) {
         this.self = self;
@@ -64,7 +77,17 @@ final class AwsTrial {
     }
 
     Result result() {
-        return new Result(self, List.copyOf(examinations), List.copyOf(skipped), List.copyOf(calls));
+        return new Result(self, List.copyOf(examinations), List.copyOf(skipped), List.copyOf(calls), warnings());
+    }
+
+    /** A definition does not name witnesses, so the votes are known only with a store, which is for two nodes. */
+    private List<ProblemRow> warnings() {
+        var rows = new ArrayList<ProblemRow>();
+        regions.timing(self.value(), timing.protocol(), "ark init --timing wan").ifPresent(rows::add);
+        store.filter(_ -> regions.regions().size() == 2)
+                .ifPresent(it -> rows.addAll(
+                        regions.majority(self.value(), 3, it.object().region())));
+        return rows;
     }
 
     void checkKits(DraftCluster draft, DefinitionFile.Grammar grammar) throws InterruptedException {
@@ -78,7 +101,9 @@ final class AwsTrial {
             try (var host =
                     TrialHost.readOnly(place, self.value(), List.of("-D" + MeasuredCall.FILE_PROPERTY + "=" + log))) {
                 var ready = host.ready();
-                for (var check : checks(draft.definition(self, timing.protocol(), ready.kits(), grammar))) {
+                var definition = draft.definition(self, timing.protocol(), ready.kits(), grammar);
+                regions = NodeRegions.declared(definition.rules().sites(), definition.fencing());
+                for (var check : checks(definition)) {
                     var kit = KitChoice.find(ready, check.kit());
                     if (kit.filter(it -> !it.policy().isEmpty()).isPresent()) {
                         examine(host, check, log);
@@ -161,6 +186,24 @@ final class AwsTrial {
                 check.timeoutMillis(),
                 List.of()));
         calls.addAll(CallRow.of(check.kit(), cold.calls(), warm.calls()));
+        if (VipMoves.crossesRegions(check.kit())) {
+            locateNodes(host, check, log);
+            calls.addAll(CallRow.ofOtherRegions(
+                    check.kit(),
+                    warm.calls(),
+                    Optional.ofNullable(regions.regions().get(self))));
+        }
+    }
+
+    /** If this read fails, so has the preflight, which says why. */
+    private void locateNodes(TrialHost host, Check of, Path log)
+            throws IOException, TrialHost.Lost, InterruptedException {
+        var check = new Check(of.tag(), of.id(), of.kit(), KitAction.SNAPSHOT, of.parameters(), of.timeoutMillis());
+        var result = run(host, check, 2 * check.timeoutMillis(), timing.longestCallMillis(), log)
+                .result();
+        if (result.outcome() == Outcome.OK) {
+            regions = regions.with(Snapshot.read(result.snapshot()).topology());
+        }
     }
 
     private Round run(TrialHost host, Check check, long timeoutMillis, long longestCallMillis, Path log)
@@ -183,7 +226,8 @@ final class AwsTrial {
                 Files.readAllLines(log).stream().map(MeasuredCall::parse).toList());
     }
 
-    void checkStore(StoreAddress.InS3 store) {
+    void checkStore(StoreAddress.InS3 store, QuorumLoss quorumLoss) {
+        this.store = Optional.of(store);
         try (var object = new S3Object(store.object(), AwsEnvironment.ofThisProcess(), STORE_WITHIN)) {
             var _ = object.read(); // loads the code, and finds the credentials
             var began = System.nanoTime();
@@ -195,7 +239,7 @@ final class AwsTrial {
                     1,
                     1,
                     Duration.ofNanos(System.nanoTime() - began).toMillis(),
-                    Duration.ofNanos(SlowStore.limitNanos(timing.protocol(), QuorumLoss.RELEASE))
+                    Duration.ofNanos(SlowStore.limitNanos(timing.protocol(), quorumLoss))
                             .toMillis(),
                     answer instanceof ReadAnswer.Unreachable
                             ? List.of(object.lastError().orElse("no usable answer"))

@@ -2,6 +2,9 @@ package io.genericark.shell.command.status;
 
 import io.genericark.admin.AdminReply.Examination;
 import io.genericark.admin.AdminRequest.Scope;
+import io.genericark.config.ArkConfig;
+import io.genericark.config.ConfigFile;
+import io.genericark.config.ConfigRefusedException;
 import io.genericark.config.TimingConfig.Profile;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
@@ -10,23 +13,28 @@ import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.health.ClusterProblems;
 import io.genericark.core.health.StorageProblems;
+import io.genericark.core.node.QuorumLoss;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.process.Platform;
 import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.cluster.DraftCluster;
 import io.genericark.shell.command.common.Inspections;
 import io.genericark.shell.command.common.Json;
+import io.genericark.shell.command.common.NodeConfigFile;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.DoctorText;
 import io.genericark.shell.render.StatusText;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
+import io.genericark.shell.setup.Interview;
 import io.genericark.shell.setup.MachineCheck;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.PreflightIssue;
 import io.genericark.shell.view.ProblemRow;
 import io.genericark.store.objects.StoreAddress;
 import io.genericark.store.objects.StoreAddressException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,6 +97,13 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             description = "with FILE: use the limits of default, fast, wan or store")
     private @Nullable Profile timing;
 
+    @Option(
+            names = "--config",
+            paramLabel = "CONFIG",
+            description =
+                    "with FILE: take the node's name, timing and quorum-loss-action from here; default: /etc/ark/ark.conf, if it exists")
+    private @Nullable Path config;
+
     private final DefinitionFile.Grammar grammar;
 
     DoctorCommand(DefinitionFile.Grammar grammar) {
@@ -112,7 +127,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         if (aws && subject != null) {
             return withoutCluster(Path.of(subject)).code();
         }
-        if (store != null || timing != null || isDefinition()) {
+        if (store != null || timing != null || config != null || isDefinition()) {
             throw missing(subject == null ? "FILE" : "--aws", "ark doctor --aws FILE");
         }
         return subject == null ? allResources() : withStorageAdvice(new ResourceChecks(ark(), node, tag()).preflight());
@@ -149,7 +164,10 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         var examinations = fresh.orElse(List.of());
         var snapshot = snapshot();
         var on = node.in(snapshot);
-        var machine = aws ? List.<ProblemRow>of() : machine(snapshot, on);
+        var machine = new ArrayList<>(aws ? List.<ProblemRow>of() : machine(snapshot, on));
+        if (!node.isGiven()) {
+            machine.addAll(new RegionCheck(ark(), snapshot).warnings());
+        }
         var earlier = PreflightIssue.of(snapshot).stream()
                 .filter(issue -> issue.node().equals(on) ? fresh.isEmpty() : !node.isGiven())
                 .toList();
@@ -172,20 +190,30 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
     private Exit withoutCluster(Path definition) throws InterruptedException {
         var place = Optional.ofNullable(store).map(DoctorCommand::inS3);
         var draft = new DraftCluster(definition);
-        if (node.given().filter(draft.nodes()::contains).isEmpty()
-                && !draft.nodes().isEmpty()) {
+        var configured = configured();
+        var named = node.given().or(() -> configured.map(it -> it.node().name()));
+        if (named.filter(draft.nodes()::contains).isEmpty() && !draft.nodes().isEmpty()) {
             throw Exit.USAGE.failure(
                     "{} names the nodes {}. Next: say with --node which one this machine will be",
                     definition,
                     Message.words(draft.nodes()));
         }
-        var profile = Objects.requireNonNullElse(timing, place.isPresent() ? Profile.STORE : Profile.DEFAULT);
-        var trial = new AwsTrial(node.given().orElse(new NodeId("localhost")), profile.timing());
+        var limits = Optional.ofNullable(timing)
+                .map(Profile::timing)
+                .or(() -> configured.map(ArkConfig::timing))
+                .orElse((place.isPresent() ? Profile.STORE : Profile.DEFAULT).timing());
+        var trial = new AwsTrial(named.isPresent() ? named.get() : hostName(), limits);
         trial.checkKits(draft, grammar);
-        place.ifPresent(trial::checkStore);
+        var removes = configured
+                .filter(it -> it.quorumLossAction() == ArkConfig.QuorumLossAction.OSU)
+                .isPresent();
+        place.ifPresent(it -> trial.checkStore(it, removes ? QuorumLoss.REMOVE : QuorumLoss.RELEASE));
         var result = trial.result();
         print(
                 () -> DoctorText.of(result.on(), result.examinations(), page())
+                        + result.warnings().stream()
+                                .map(row -> StatusText.note(row, page()))
+                                .collect(Collectors.joining())
                         + DoctorText.ofTrial(result.skipped(), result.calls(), page()),
                 () -> Json.document("ark.aws-trial/1", result),
                 () -> result.examinations().stream().map(e -> e.tag().value()).toList());
@@ -194,6 +222,32 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
                 || result.calls().stream()
                         .anyMatch(row -> row.nearsLimit() || !row.unexpected().isEmpty());
         return exit == Exit.OK && isInDoubt ? Exit.DEGRADED : exit;
+    }
+
+    private Optional<ArkConfig> configured() {
+        var file = Objects.requireNonNullElse(config, NodeConfigFile.USUAL);
+        if (config == null && Files.notExists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(ConfigFile.load(file).config());
+        } catch (ConfigRefusedException e) {
+            if (config != null) {
+                throw Exit.USAGE.failure("{} cannot be used. Next: ark config check {}", file, file);
+            }
+            tell("note: {} cannot be used, so the defaults apply", file);
+            return Optional.empty();
+        }
+    }
+
+    /** The name that {@code ark init} would propose. */
+    private static NodeId hostName() {
+        try {
+            return new NodeId(Interview.shortName(Platform.CURRENT.hostName()));
+        } catch (IOException e) {
+            throw Exit.FAILED.failure(
+                    "cannot read the name of this machine: {}. Next: name it with --node", Message.of(e));
+        }
     }
 
     private static StoreAddress.InS3 inS3(String place) {
