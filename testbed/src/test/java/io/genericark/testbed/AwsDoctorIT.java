@@ -1,8 +1,8 @@
 package io.genericark.testbed;
 
+import io.genericark.awssim.AwsSim;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.Tags;
@@ -15,6 +15,7 @@ import io.genericark.awssim.world.elb.HealthCheck;
 import io.genericark.awssim.world.elb.TargetGroup.TargetType;
 import io.genericark.demo.cluster.FreePorts;
 import io.genericark.demo.cluster.Installation;
+import io.genericark.keys.NewKeyFile;
 import io.genericark.process.Platform;
 import io.genericark.shell.ArkMain;
 import io.genericark.shell.setup.Interview;
@@ -163,10 +164,15 @@ class AwsDoctorIT {
         var volume = world.region(REGION)
                 .volume(subnet.zone(), Volume.MultiAttach.OFF)
                 .encrypt(KmsKey.Access.NONE);
+        NewKeyFile.create(directory.resolve("cluster.key"));
         Files.writeString(directory.resolve("ark.conf"), """
                 ark.cluster.name = test
+                ark.cluster.key-file = cluster.key
                 ark.node.name = node-a
-                ark.nodes = [{ name = node-a, address = "127.0.0.1:7400" }, { name = node-c, address = "127.0.0.2:7400" }]
+                ark.nodes = [
+                  { name = node-a, address = "127.0.0.1:7400", paths = ["127.0.0.1:7401"] }
+                  { name = node-c, address = "127.0.0.2:7400", paths = ["127.0.0.2:7401"] }
+                ]
                 ark.store = "%s"
                 ark.timing.profile = store
                 ark.quorum-loss-action = osu
