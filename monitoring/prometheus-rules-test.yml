@@ -216,3 +216,53 @@ tests:
             exp_annotations:
               summary: 'Communication path 0 of cluster shop loses heartbeats'
               description: '25% are lost between two of the nodes. Next: ark node list'
+
+  - name: both nodes have lost the vote of the store, which is one alert
+    interval: 1m
+    input_series:
+      - { series: 'ark_quorum{cluster="shop", node="a", instance="a:9405"}', values: '1+0x30' }
+      - { series: 'ark_quorum{cluster="shop", node="b", instance="b:9405"}', values: '1+0x30' }
+      - { series: 'ark_store_vote{cluster="shop", node="a", instance="a:9405"}', values: '1 0+0x29' }
+      - { series: 'ark_store_vote{cluster="shop", node="b", instance="b:9405"}', values: '1 0+0x29' }
+      # here the store works: c has its vote, because d is cut off
+      - { series: 'ark_quorum{cluster="other", node="c", instance="c:9405"}', values: '1+0x30' }
+      - { series: 'ark_quorum{cluster="other", node="d", instance="d:9405"}', values: '0+0x30' }
+      - { series: 'ark_store_vote{cluster="other", node="c", instance="c:9405"}', values: '1+0x30' }
+      - { series: 'ark_store_vote{cluster="other", node="d", instance="d:9405"}', values: '0+0x30' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: ArkStoreUnusable }
+      - eval_time: 4m
+        alertname: ArkStoreUnusable
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: shop }
+            exp_annotations:
+              summary: 'Cluster shop cannot count on its store'
+              description: '2 of its nodes would not get the third vote. If a node fails now, the services may stop. Next: ark status'
+
+  - name: a problem without a rule of its own is one alert when it lasts
+    interval: 1m
+    input_series:
+      - { series: 'ark_problems_unplanned{cluster="shop", instance="a:9405"}', values: '1+0x30' }
+      - { series: 'ark_problems_unplanned{cluster="shop", instance="b:9405"}', values: '1+0x30' }
+      - { series: 'ark_node_problems{cluster="shop", node="a", severity="warning", instance="a:9405"}', values: '1+0x30' }
+      # only the node itself knows of this one
+      - { series: 'ark_problems_unplanned{cluster="local", instance="c:9405"}', values: '0+0x30' }
+      - { series: 'ark_node_problems{cluster="local", node="c", severity="warning", instance="c:9405"}', values: '1+0x30' }
+      # the only standby is drained
+      - { series: 'ark_problems{cluster="drained", severity="warning", instance="e:9405"}', values: '1+0x30' }
+      - { series: 'ark_problems_unplanned{cluster="drained", instance="e:9405"}', values: '0+0x30' }
+      # a node is restarted
+      - { series: 'ark_problems_unplanned{cluster="patched", instance="d:9405"}', values: '0+0x9 1+0x9 0+0x10' }
+    alert_rule_test:
+      - { eval_time: 14m, alertname: ArkProblem }
+      - eval_time: 19m
+        alertname: ArkProblem
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: shop }
+            exp_annotations:
+              summary: 'Cluster shop has a problem'
+              description: 'Its status has not been ok for 15 minutes. Next: ark status'
+          - exp_labels: { severity: warning, cluster: local }
+            exp_annotations:
+              summary: 'Cluster local has a problem'
+              description: 'Its status has not been ok for 15 minutes. Next: ark status'

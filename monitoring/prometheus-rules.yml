@@ -99,6 +99,15 @@ groups:
           summary: '{{ $labels.node }} does not take part in cluster {{ $labels.cluster }}'
           description: 'Until it does, the cluster survives fewer failures. Next: ark why {{ $labels.node }}'
 
+      - alert: ArkStoreUnusable
+        expr: count by (cluster) (max by (cluster, node) (ark_store_vote) == 0 and max by (cluster, node) (ark_quorum) == 1)
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Cluster {{ $labels.cluster }} cannot count on its store'
+          description: '{{ $value }} of its nodes would not get the third vote. If a node fails now, the services may stop. Next: ark status'
+
       - alert: ArkNodeNotScraped
         expr: up{job="ark"} == 0
         for: 5m
@@ -124,6 +133,16 @@ groups:
         annotations:
           summary: '{{ $labels.node }} has a problem'
           description: 'ark has found {{ $value }} on this machine of cluster {{ $labels.cluster }}. Next: ark node show {{ $labels.node }}'
+
+      # Every problem of ark status, also of a kind that has no rule here. What follows from maintenance or a drain does not count.
+      - alert: ArkProblem
+        expr: max by (cluster) (ark_problems_unplanned) > 0 or max by (cluster) (ark_node_problems) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Cluster {{ $labels.cluster }} has a problem'
+          description: 'Its status has not been ok for 15 minutes. Next: ark status'
 
       - alert: ArkLeaseExpired
         expr: max by (cluster, node) (increase(ark_lease_expirations_total[15m])) > 0

@@ -40,6 +40,7 @@ class ClusterTextsTest {
             "KitProblems {}: {}; {} moves there only as a last resort",
             "NameRules '{}' cannot be the name of {}: use at most 63 letters, digits, '-', '_' and '.', starting with a letter or digit",
             "OperationText {}",
+            "OverdueStates {}",
             "OwnerCommands {} is {} on {}",
             "OwnerCommands {} is {} on {}: {}",
             "Problem {}",

@@ -85,7 +85,7 @@ class PageIT {
                 "node-a misses its heartbeats",
                 "2.0 s",
                 "node-a is lost",
-                "vip is ISP on node-b",
+                "resource vip is in service on node-b",
                 "web is in service on node-b");
         browser.sees("#events", "web is in service on node-b", "node-a is lost", "node-a is suspected");
         browser.sees(".path", "node-b", "packets arrive");

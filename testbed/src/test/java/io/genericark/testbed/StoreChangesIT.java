@@ -4,12 +4,14 @@ import static io.genericark.testbed.TestCluster.A;
 import static io.genericark.testbed.TestCluster.B;
 import static io.genericark.testbed.TestCluster.C;
 import static io.genericark.testbed.TestCluster.awaitAnswer;
+import static io.genericark.testbed.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,48 @@ class StoreChangesIT {
                 throw e;
             }
         }
+    }
+
+    @Test
+    void aNewClusterIsOkOnlyWithItsStoreAndKeepsItUntilBothNodesCanWriteAnother(@TempDir Path root) throws Exception {
+        var place = Files.createDirectory(root.resolve("shared"));
+        var settings = "ark.store = \"" + place + "\"\n";
+        try (var s3 = new OwnS3Server();
+                var cluster = new TestCluster(root, List.of(A, B), settings)) {
+            try {
+                for (var node : cluster.nodes()) {
+                    node.awsVariables(s3.awsVariables(node.id()));
+                    node.start();
+                }
+                var a = cluster.node(A);
+                var soft = new SoftAssertions();
+                var firstOk = eventually().until(() -> a.ark("status"), status -> status.contains("   ok\n"));
+                soft.assertThat(firstOk).contains("quorum 3 of 3").doesNotContain("no automatic failover");
+                cluster.heal();
+
+                soft.assertThat(renew(a, s3.address(OwnS3Server.READ_ONLY_FOR_B)))
+                        .contains("node-b", "cannot be written");
+                soft.assertThat(renew(a, s3.address(OwnS3Server.REFUSING)))
+                        .contains("refused a write over the version that it has");
+                soft.assertThat(a.ark("status")).contains("store " + place + ": ");
+                soft.assertAll();
+
+                assertThat(renew(a, s3.address(OwnS3Server.WORKING))).contains(" votes");
+                a.kill();
+                cluster.awaitInService(B);
+                cluster.assertOneOwnerAtATime();
+            } catch (Exception | AssertionError e) {
+                System.err.println(cluster.tails());
+                throw e;
+            }
+        }
+    }
+
+    /** On a busy machine, the first request of a process may get no answer in time. */
+    private static String renew(TestNode node, String address) {
+        return eventually()
+                .pollInSameThread()
+                .until(() -> node.ark("store", "renew", address), said -> !said.contains("cannot be read: no answer"));
     }
 
     private static void empty(Path directory) throws IOException {

@@ -97,7 +97,7 @@ class TerraformModuleIT {
                     Duration.ofSeconds(10))) {
                 var content = ByteBuffer.wrap(new byte[] {1});
                 assertThat(object.create(content.duplicate())).isInstanceOf(WriteAnswer.Written.class);
-                assertThat(ConditionCheck.problem(object, content)).isEmpty();
+                assertThat(ConditionCheck.problem(object)).isEmpty();
             }
         }
     }

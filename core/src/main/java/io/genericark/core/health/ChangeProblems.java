@@ -7,6 +7,7 @@ import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeChange;
 import io.genericark.core.state.StoreChange;
+import io.genericark.core.state.StoreProblems;
 import io.genericark.core.state.TimingChange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,8 +36,7 @@ public final class ChangeProblems {
                 Kind.STATE,
                 "store change",
                 state.cluster(),
-                Message.of(
-                        "the new store {} votes in a few seconds; until then both nodes are needed", change.address()),
+                StoreProblems.beingAdded(change.address()),
                 Message.of("keep both nodes running, and follow the change: ark history events -f"));
     }
 
@@ -82,7 +82,7 @@ public final class ChangeProblems {
             case JOIN -> Message.of("{} has caught up and is joining", change.adding());
             case STOP ->
                 Message.of("{} is being removed: it moves its resources to other nodes and stops", change.removing());
-            case REMOVE -> Message.of("{} is being removed: its vote is removed in a few seconds", change.removing());
+            case REMOVE -> Message.of("{} is being removed: it has stopped, and still has its vote", change.removing());
         };
     }
 

@@ -17,11 +17,19 @@ public final class StoreProblems {
         return Diagnostic.error(Message.of(MessageCode.STORE_UNUSABLE_WITHOUT_LEASE), cause.text(), cause.next());
     }
 
+    public static Message beingAdded(String place) {
+        return Message.of("the store {} is being added; until it votes, both nodes are needed", place);
+    }
+
+    /** Whether this problem of a node says that it cannot count on the store. */
+    public static boolean isUnusable(Diagnostic problem) {
+        return problem.title().is(MessageCode.STORE_UNUSABLE, MessageCode.STORE_UNUSABLE_WITHOUT_LEASE);
+    }
+
     /** Why this node cannot count on the store's vote, as it has last reported. */
     public static Optional<Unusable> of(ClusterNode node) {
         return node.problems().stream()
-                .filter(problem ->
-                        problem.title().is(MessageCode.STORE_UNUSABLE, MessageCode.STORE_UNUSABLE_WITHOUT_LEASE))
+                .filter(StoreProblems::isUnusable)
                 .findFirst()
                 .map(problem -> new Unusable(
                         Message.of("{} cannot use the store: {}", node.id(), Message.unstructured(problem.why())),

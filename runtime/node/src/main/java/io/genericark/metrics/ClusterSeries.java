@@ -2,6 +2,7 @@ package io.genericark.metrics;
 
 import io.genericark.core.health.ClusterProblems;
 import io.genericark.core.health.ClusterView;
+import io.genericark.core.health.PlannedProblems;
 import io.genericark.core.health.Problem;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
@@ -54,10 +55,16 @@ final class ClusterSeries {
                                 state.preflights().of(tag, node),
                                 tag,
                                 node)));
+        var problems = ClusterProblems.of(state);
         NodeSeries.addProblems(
                 series,
                 Metric.PROBLEMS,
-                ClusterProblems.of(state).stream().map(Problem::diagnostic).toList());
+                problems.stream().map(Problem::diagnostic).toList());
+        series.add(
+                Metric.UNPLANNED_PROBLEMS,
+                problems.stream()
+                        .filter(problem -> !PlannedProblems.includes(state, problem))
+                        .count());
         series.add(Metric.PLACEMENTS, state.epoch());
         series.add(Metric.FORMAT_LEVEL, state.formatLevel());
     }

@@ -180,6 +180,10 @@ public enum Metric {
             "ark_problems",
             "Problems that ark status shows; the cluster is ok when there are none.",
             "severity"),
+    UNPLANNED_PROBLEMS(
+            Kind.GAUGE,
+            "ark_problems_unplanned",
+            "The same, without those that follow from a drain, a maintenance or ark cluster stop."),
     RESTORE_PROBLEMS(
             Kind.GAUGE,
             "ark_restore_problems",

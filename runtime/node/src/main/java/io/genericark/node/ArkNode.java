@@ -102,7 +102,14 @@ public final class ArkNode implements AutoCloseable {
         var incarnation = incarnations.newest();
         var loop = LoopWiring.create(node, membership, network, execution.executor(), turn, this::end);
         var monitoring = new MonitoringWiring(
-                node, loop::view, network.paths(), network.stalls(), execution.executor(), versions, upgrade);
+                node,
+                loop::view,
+                network.paths(),
+                network.stalls(),
+                execution.executor(),
+                versions,
+                upgrade,
+                membership.bootstrap());
         running = monitoring;
         network.watch(loop::view);
         membership.watch(loop::view);

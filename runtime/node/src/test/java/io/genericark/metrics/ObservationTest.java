@@ -112,4 +112,16 @@ class ObservationTest {
         var text = TextFormat.PROMETHEUS.text(cluster.metrics("a\"} 1\nark_quorum{x=\"\\", A, Quorum.YES));
         assertThat(text).contains("ark_quorum{cluster=\"a\\\"} 1\\nark_quorum{x=\\\"\\\\\",node=\"a\"} 1.0\n");
     }
+
+    @Test
+    void aDrainedStandbyIsAProblemButNoUnplannedOne() {
+        var small = new SmallCluster();
+        small.apply(new Command.SetMode(B, NodeMode.STANDBY));
+        assertThat(small.series(A, Quorum.YES))
+                .contains(
+                        "ark_problems{cluster=\"shop\",severity=\"warning\"} 1.0",
+                        "ark_problems_unplanned{cluster=\"shop\"} 0.0");
+        small.apply(new Command.ReportNode(B, 1, List.of(Diagnostic.warning("something new", "", ""))));
+        assertThat(small.series(A, Quorum.YES)).contains("ark_problems_unplanned{cluster=\"shop\"} 1.0");
+    }
 }

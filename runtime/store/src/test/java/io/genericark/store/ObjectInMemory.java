@@ -24,6 +24,8 @@ public final class ObjectInMemory {
         UNREACHABLE,
         /** Reads are answered, and writes are denied. */
         DENIES_WRITES,
+        /** Every replacement is answered as if the object had changed. */
+        CONFLICTS,
         /** Every write arrives, and no answer to a write comes back. */
         LOSES_ANSWERS,
         /** No write arrives before {@link #deliverLate}. */
@@ -116,14 +118,14 @@ public final class ObjectInMemory {
 
         @Override
         public WriteAnswer replace(String over, ByteBuffer bytes) {
-            return send(() -> write(over, bytes));
+            return send(() -> network == Network.CONFLICTS ? new WriteAnswer.Conflict() : write(over, bytes));
         }
 
         private WriteAnswer send(Supplier<WriteAnswer> write) {
             travel();
             synchronized (ObjectInMemory.this) {
                 return switch (network) {
-                    case FINE -> write.get();
+                    case FINE, CONFLICTS -> write.get();
                     case UNREACHABLE -> new WriteAnswer.Unknown(TIMEOUT);
                     case DENIES_WRITES ->
                         new WriteAnswer.Denied(Diagnostic.error("memory:object cannot be written", "denied", ""));

@@ -81,9 +81,7 @@ public final class StoreCheck {
                 var object = new DirectoryObject(scratch.path(), WITHIN)) {
             var keys = ClusterKeys.of(KeyFileText.random().keys());
             return NewStore.make(object, keys, UUID.randomUUID(), Optional.empty())
-                    .or(() -> object.read() instanceof ReadAnswer.Found found
-                            ? ConditionCheck.problem(object, found.content())
-                            : Optional.empty());
+                    .or(() -> ConditionCheck.problem(object));
         } catch (IOException e) {
             return Optional.of(Diagnostic.error(
                     "the shared directory " + directory + " cannot be written",

@@ -115,7 +115,8 @@ public record StatusView(
                         .toList());
     }
 
-    private static List<ProblemRow> problems(ClusterSnapshot snapshot) {
+    /** The lack of quorum first. */
+    public static List<ProblemRow> problems(ClusterSnapshot snapshot) {
         var rows = new ArrayList<ProblemRow>();
         if (!snapshot.hasQuorum() && snapshot.state().isFormed()) {
             rows.add(new ProblemRow(

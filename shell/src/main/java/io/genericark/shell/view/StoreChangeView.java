@@ -16,7 +16,7 @@ public final class StoreChangeView {
         if (chosen != null) {
             return new Progress.Going(
                     chosen.isFound(state)
-                            ? Message.of("both nodes have found {}; it votes in a few seconds", chosen.address())
+                            ? Message.of("both nodes have found {}; it does not vote yet", chosen.address())
                             : Message.of("both nodes look for {}", chosen.address()));
         }
         var dropped = state.events().reversed().stream()

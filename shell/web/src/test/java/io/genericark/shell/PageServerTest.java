@@ -9,9 +9,12 @@ import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.AdminServer;
 import io.genericark.admin.Permission;
+import io.genericark.core.Diagnostic;
 import io.genericark.core.command.Command;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.resource.Action;
+import io.genericark.core.state.StoreProblems;
+import io.genericark.core.state.StoreTiming;
 import io.genericark.shell.command.page.PageCommands;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
@@ -275,6 +278,48 @@ class PageServerTest extends WithWebService {
                         .mapToLong(bar -> bar.path("millis").asLong())
                         .sum())
                 .isEqualTo(timeline.path("totalMillis").asLong());
+    }
+
+    @Test
+    void eventsAndTimelineNameStatesAsTheTableDoes() throws IOException {
+        var session = serveAndLogIn();
+        var failover = HistoryStory.operations().stream()
+                .filter(operation -> operation.kind() == OperationKind.FAILOVER)
+                .findFirst()
+                .orElseThrow();
+
+        for (var language : List.of("en", "ja")) {
+            var events = ask("GET /api/overview?language=" + language, session, "")
+                    .json()
+                    .path("events");
+            var timeline = ask("GET /api/history?operation=" + failover.id() + "&language=" + language, session, "");
+            assertThat(events + timeline.body()).doesNotContain("ISP", "OSU");
+            assertThat(events.toString()).contains("ARK2101");
+        }
+        assertThat(ask("GET /api/overview", session, "").body()).contains("resource vip is in service on node-a");
+    }
+
+    @Test
+    void theStoreHasARowWithItsState() throws IOException {
+        var session = serveAndLogIn();
+        assertThat(ask("GET /api/overview", session, "")
+                        .json()
+                        .at("/store/state")
+                        .isMissingNode())
+                .isTrue();
+
+        List.of(FakeCluster.A, FakeCluster.B).forEach(node -> cluster.submit(new Command.ConfirmVoters(node, 1, 1)));
+        cluster.submit(new Command.AddStore("/mnt/ark", StoreTiming.DEFAULT));
+        assertThat(storeState(session)).as("it has not answered").isEqualTo("UNKNOWN");
+        cluster.submit(new Command.HasVote(FakeCluster.A, "/mnt/ark", 1));
+        assertThat(storeState(session)).isEqualTo("ONLINE");
+        var cause = Diagnostic.error("it cannot be written", "read-only", "remount");
+        cluster.submit(new Command.ReportNode(FakeCluster.A, 1, List.of(StoreProblems.withLease(cause))));
+        assertThat(storeState(session)).isEqualTo("FAILED");
+    }
+
+    private String storeState(Map<String, String> session) throws IOException {
+        return ask("GET /api/overview", session, "").json().at("/store/state").asString();
     }
 
     @Test

@@ -31,6 +31,11 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
                 .orElse(status);
     }
 
+    /** For a store that is to vote, and does not yet. */
+    public static StoreStatus beingAdded(String place) {
+        return only(StoreProblems.beingAdded(place));
+    }
+
     /** A vote that this node holds already still counts: a renewal has much more time than the taking. */
     private StoreStatus tooSlow(NodeView view, Diagnostic slow) {
         return new StoreStatus(
@@ -41,8 +46,7 @@ public record StoreStatus(Message line, int votes, Optional<Diagnostic> problem)
         var store = view.cluster().store();
         var chosen = view.cluster().reconfiguration().store();
         if (store == null && chosen != null) {
-            return only(Message.of(
-                    "the new store {} votes in a few seconds; until then both nodes are needed", chosen.address()));
+            return beingAdded(chosen.address());
         }
         if (store == null) {
             return view.cluster().nodes().size() == 2

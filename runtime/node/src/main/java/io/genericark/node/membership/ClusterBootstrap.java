@@ -75,6 +75,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("forming").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
     private volatile LogOwnership own;
+    private volatile boolean hasProblems;
     private boolean isStarted;
 
     /** The state directory names another log than {@link #own}, and the node is about to start again. */
@@ -201,6 +202,19 @@ public final class ClusterBootstrap implements AutoCloseable {
     /** Whether this node's state directory holds a log. */
     public boolean hasLog() {
         return own.hasLog();
+    }
+
+    /** Whether it reports why this node is in no cluster. */
+    boolean hasProblems() {
+        return hasProblems;
+    }
+
+    /** Where the store of a new cluster is, until it votes or an operator chooses another. */
+    public Optional<String> firstStore(ClusterState state) {
+        return Optional.ofNullable(own.store())
+                .filter(_ -> state.isFormed()
+                        && FirstCommand.awaitsStore(state)
+                        && state.reconfiguration().store() == null);
     }
 
     LogOwnership ownership() {
@@ -344,7 +358,9 @@ public final class ClusterBootstrap implements AutoCloseable {
         } else if (isStarted) {
             begin(); // once its address is confirmed
         }
-        surroundings.problems().report("formation", problems());
+        var problems = problems();
+        hasProblems = !problems.isEmpty();
+        surroundings.problems().report("formation", problems);
     }
 
     private Set<NodeId> following() {

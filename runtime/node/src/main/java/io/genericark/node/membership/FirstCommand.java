@@ -115,9 +115,14 @@ final class FirstCommand {
         }
     }
 
+    /** Whether the store of a new log, if it has one, is still to be made a voter. */
+    static boolean awaitsStore(ClusterState state) {
+        return state.votersVersion() == FORMED && state.store() == null;
+    }
+
     private void addStore(Optional<String> store) {
         var state = replicatedState.state();
-        if (store.isPresent() && state.votersVersion() == FORMED && state.store() == null) {
+        if (store.isPresent() && awaitsStore(state)) {
             var add = new Command.AddStore(store.get(), StoreTiming.DEFAULT);
             var needed = FormatLevels.of(add);
             // both nodes read that level: the oldest version has no stores

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gets a cluster of two nodes that does not exist yet its shared object.
  *
- * <p>The founder whose name comes first makes the object, and checks that writes over other versions are refused there. The other founder
+ * <p>The founder whose name comes first makes the object, and checks that it keeps the conditions of writes. The other founder
  * enters the new log when it has found this object; then the first one is invited as usual. So there is no cluster unless both see the same
  * object. An object that exists already is never used.
  *
@@ -37,6 +37,9 @@ final class FoundingStore {
     private static final long EVERY_NANOS = Duration.ofMillis(500).toNanos();
     /** A directory that is mounted later hides the object that was made in its place. */
     private static final long WHEN_MADE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** Each attempt of the maker writes. */
+    private static final long AFTER_FAILED_MAKING_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final NodeId self;
     private final NodeId maker;
@@ -88,7 +91,9 @@ final class FoundingStore {
         }
         var now = bootNanos.getAsLong();
         if (now >= nextNanos && working.compareAndSet(false, true)) {
-            nextNanos = now + (isReady ? WHEN_MADE_NANOS : EVERY_NANOS);
+            var hasFailed =
+                    self.equals(maker) && attempt != null && attempt.problem().isPresent();
+            nextNanos = now + (isReady ? WHEN_MADE_NANOS : hasFailed ? AFTER_FAILED_MAKING_NANOS : EVERY_NANOS);
             worker.execute(() -> attempt(formation));
         }
         return false;
@@ -109,11 +114,7 @@ final class FoundingStore {
         if (!(made instanceof StoreAnswer.Seen seen) || seen.writes() != CREATED) {
             return problem(object, made);
         }
-        var refused = switch (object.read()) {
-            case ReadAnswer.Found found -> ConditionCheck.problem(object, found.content());
-            case ReadAnswer.Missing _ -> Optional.of(missing(object));
-            case ReadAnswer.Unreachable unreachable -> Optional.of(unreachable.problem());
-        };
+        var refused = ConditionCheck.problem(object);
         return refused.isPresent()
                 ? refused
                 : problem(object, session.write(CREATED, seen.vote()).join());

@@ -174,6 +174,20 @@ public final class MembershipWiring {
         node.problems()
                 .ask(() -> StoreStatus.of(view.get(), node.clocks().bootNanos()).problem().stream()
                         .toList());
+        node.problems().askUnreplicated(() -> passingStates(view.get()).untriedStore());
+        var overdue = new OverdueStates(store::tryAwaited);
+        node.every(
+                OverdueStates.INTERVAL,
+                "overdue states",
+                () -> node.problems()
+                        .report(
+                                "overdue states",
+                                overdue.find(
+                                        passingStates(view.get()), node.clocks().bootNanos())));
+    }
+
+    private PassingStates passingStates(NodeView view) {
+        return new PassingStates(view, bootstrap.firstStore(view.cluster()), bootstrap.hasProblems());
     }
 
     /** Why this node cannot write the store now, or not quickly enough. Blocks. */

@@ -249,7 +249,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
         });
     }
 
-    /** Answers only when the question is on this node's disk: after a restart it may need the new store to read the log. */
+    /** Agrees only if this node can write the new store. Answers only when the question is on this node's disk: after a restart it may need the new store to read the log. */
     private void follow(
             RatisConsensus log,
             ClusterState state,
@@ -265,7 +265,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
             try {
                 var objection = problem.or(() -> session == null
                         ? Optional.empty()
-                        : missing(chosen).or(() -> problem(session.read().join())));
+                        : missing(chosen).or(() -> problem(session.tryWrite().join())));
                 log.takeSnapshot();
                 propose.accept(new Command.AnswerStore(
                         settings.self(),
@@ -351,6 +351,13 @@ final class NodeStore implements Ports.Store, AutoCloseable {
     /** Writes it now, and returns why that failed. Blocks. */
     Optional<Diagnostic> tryWrite(ClusterState state) {
         return probeOf(state).flatMap(probe -> problem(probe.write().join()));
+    }
+
+    /** Why this node cannot write the store that is to vote next: a chosen one, or that of a new cluster. Blocks. */
+    Optional<Diagnostic> tryAwaited(ClusterState state) {
+        var chosen = state.reconfiguration().store();
+        return Optional.ofNullable(session(chosen == null ? FIRST : chosen.id()))
+                .flatMap(session -> problem(session.tryWrite().join()));
     }
 
     private synchronized Optional<StoreProbe> probeOf(ClusterState state) {

@@ -10,7 +10,6 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.StoreProblems;
 import io.genericark.node.common.NodeSettings;
 import io.genericark.store.NewStore;
-import io.genericark.store.ReadAnswer;
 import io.genericark.store.objects.ConditionCheck;
 import io.genericark.store.objects.StoreAddress;
 import io.genericark.store.objects.StoreAddressException;
@@ -136,10 +135,7 @@ final class StoreMaker {
 
     private Optional<Diagnostic> make(StoreAddress address, UUID id, Optional<NewStore.Unusable> replaced) {
         try (var object = NodeStore.open(address)) {
-            return NewStore.make(object, settings.keys(), id, replaced)
-                    .or(() -> object.read() instanceof ReadAnswer.Found found
-                            ? ConditionCheck.problem(object, found.content())
-                            : Optional.empty());
+            return NewStore.make(object, settings.keys(), id, replaced).or(() -> ConditionCheck.problem(object));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.genericark.heartbeat.HeartbeatPaths;
 import io.genericark.node.common.NodeContext;
 import io.genericark.node.common.NodeProblems;
 import io.genericark.node.execution.NodeExecutor;
+import io.genericark.node.membership.ClusterBootstrap;
 import io.genericark.node.membership.PeerVersions;
 import io.genericark.node.membership.UpgradeProgress;
 import io.genericark.node.stall.StallMonitor;
@@ -24,7 +25,8 @@ public record MonitoringWiring(
         StallMonitor stalls,
         NodeExecutor executor,
         PeerVersions versions,
-        UpgradeProgress upgrade) {
+        UpgradeProgress upgrade,
+        ClusterBootstrap bootstrap) {
 
     public void open() {
         node.every(NodeProblems.INTERVAL, "problems", node.problems()::tellWhatIsNew);
@@ -71,8 +73,9 @@ public record MonitoringWiring(
 
     /** How this node is now. */
     public NodeReport report() {
+        var now = view.get();
         return new NodeReports(
-                        view.get(),
+                        now,
                         node.log().view(),
                         paths.statistics(),
                         versions,
@@ -84,6 +87,7 @@ public record MonitoringWiring(
                         executor.kitHosts().state(),
                         node.problems().all(),
                         upgrade.text(),
+                        bootstrap.firstStore(now.cluster()),
                         stalls.diskWrittenMillisAgo());
     }
 }

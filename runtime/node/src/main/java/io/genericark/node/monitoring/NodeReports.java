@@ -16,6 +16,7 @@ import io.genericark.node.membership.PeerVersions;
 import io.genericark.store.voter.PeerId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds a node's report on itself from its view, its paths and consensus. Pure. */
@@ -44,9 +45,10 @@ final class NodeReports {
             String kitHost,
             List<Diagnostic> problems,
             String upgrade,
+            Optional<String> firstStore,
             long diskWrittenMillisAgo) {
         var resources = new TreeMap<Tag, NodeReport.LocalReport>();
-        var store = StoreStatus.of(view, now);
+        var store = firstStore.isPresent() ? StoreStatus.beingAdded(firstStore.get()) : StoreStatus.of(view, now);
         view.locals().forEach((tag, local) -> resources.put(tag, local(local)));
         return new NodeReport(
                 view.self(),

@@ -10,6 +10,7 @@ import io.genericark.store.StoreFormat;
 import io.genericark.store.StoreRecord;
 import io.genericark.store.WriteAnswer;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -115,11 +116,32 @@ final class StoreClient {
         }
         var write = write(next, sameVote ? over.unbrokenSince() : next.writes());
         try {
-            return isDone(write, content -> object.replace(over.version(), content));
+            return isReplaced(over, write);
         } catch (StoreException e) {
             user.writeFailed(e.problem());
             throw e;
         }
+    }
+
+    /** A conflict over an unchanged object is no other node's write. A cache may explain it for a moment. */
+    private boolean isReplaced(KnownVersion over, Write write) throws StoreException {
+        var giveUpAt = bootNanos.getAsLong() + settings.patience().toNanos();
+        var pause = settings.pause();
+        while (!isDone(write, content -> object.replace(over.version(), content))) {
+            if (!known().version().equals(over.version())) {
+                return false;
+            }
+            pauseUnless(bootNanos.getAsLong() + pause.toNanos() >= giveUpAt, pause, refusesOwnVersion());
+            pause = pause.multipliedBy(2);
+        }
+        return true;
+    }
+
+    private Diagnostic refusesOwnVersion() {
+        return Diagnostic.error(
+                "the shared object " + object.location() + " cannot be used",
+                "it refuses a write over the version that it has",
+                "check its server, or move it: ark cluster store renew ADDRESS");
     }
 
     private Write write(StoreRecord wanted, long unbrokenSince) {
@@ -150,7 +172,7 @@ final class StoreClient {
                 case WriteAnswer.Missing _ -> throw missing();
                 case WriteAnswer.Denied denied -> throw StoreException.unavailable(denied.problem());
                 case WriteAnswer.Unknown unknown -> {
-                    pauseUnless(bootNanos.getAsLong() >= giveUpAt, unknown.problem());
+                    pauseUnless(bootNanos.getAsLong() >= giveUpAt, settings.pause(), unknown.problem());
                     if (ask() instanceof ReadAnswer.Found found
                             && !found.version().equals(before)) {
                         return write.equals(found(found).by());
@@ -168,12 +190,12 @@ final class StoreClient {
         return write.equals(versionIn(answer).by());
     }
 
-    private void pauseUnless(boolean over, Diagnostic problem) throws StoreException {
+    private static void pauseUnless(boolean over, Duration pause, Diagnostic problem) throws StoreException {
         if (over) {
             throw StoreException.unknown(problem);
         }
         try {
-            Thread.sleep(settings.pause());
+            Thread.sleep(pause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw StoreException.unknown(problem);

@@ -126,6 +126,12 @@ public final class StoreSession implements AutoCloseable {
         });
     }
 
+    /** Reads the object, and writes it if its vote rests: only that shows whether this node could take the vote. */
+    public CompletableFuture<StoreAnswer> tryWrite() {
+        return read().thenCompose(read ->
+                read instanceof StoreAnswer.Seen ? rewriteAtRest() : CompletableFuture.completedFuture(read));
+    }
+
     /** Writes the object as it was last seen, if its vote rests. Otherwise answers with {@link StoreAnswer.Seen}. */
     CompletableFuture<StoreAnswer> rewriteAtRest() {
         return ask(() -> {

@@ -7,11 +7,14 @@ import io.genericark.core.NodeId;
 import io.genericark.keys.ClusterKey;
 import io.genericark.keys.ClusterKeys;
 import io.genericark.store.ObjectInMemory;
+import io.genericark.store.SharedObject;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class FoundingStoreTest {
     private static final NodeId A = new NodeId("node-a");
@@ -24,10 +27,14 @@ class FoundingStoreTest {
     private final FoundingStore b = at(B, object);
 
     private FoundingStore at(NodeId self, ObjectInMemory place) {
+        return at(self, place::connect);
+    }
+
+    private FoundingStore at(NodeId self, Supplier<SharedObject> open) {
         return new FoundingStore(
                 self,
                 new TreeSet<>(List.of(A, B)),
-                place::connect,
+                open,
                 ClusterKeys.of(ClusterKey.of("the key of this cluster, long enough")),
                 now::get,
                 Runnable::run);
@@ -50,7 +57,27 @@ class FoundingStoreTest {
         assertThat(asks(a, NEW)).as("it waits for an invitation").isFalse();
         assertThat(problem(a)).contains("node-b has not found the store that node-a made");
         assertThat(asks(b, NEW)).isTrue();
-        assertThat(object.writes()).isEqualTo(2);
+        assertThat(object.writes()).as("created, tried, and marked as checked").isEqualTo(3);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theMakerSaysWhyAStoreThatRefusesEveryReplacementFormsNoClusterAndPauses() {
+        var path = object.connect();
+        path.behaves(ObjectInMemory.Network.CONFLICTS);
+        var maker = at(A, () -> path);
+        assertThat(asks(maker, NEW)).isFalse();
+        assertThat(problem(maker)).contains("cannot be the third vote", "refused a write over the version that it has");
+
+        var reads = object.reads();
+        now.addAndGet(1_000_000_000L);
+        assertThat(maker.isFound(NEW)).isFalse();
+        assertThat(object.reads()).isEqualTo(reads);
+        assertThat(asks(b, NEW)).isFalse();
+
+        path.behaves(ObjectInMemory.Network.FINE);
+        asks(maker, NEW);
+        assertThat(asks(b, NEW)).isTrue();
     }
 
     @Test

@@ -101,6 +101,21 @@ class StoreSessionTest {
     }
 
     @Test
+    void aConflictOverAnUnchangedObjectIsAProblemAndEnds() throws Exception {
+        await(a.create(1));
+        pathA.behaves(Network.CONFLICTS);
+        var reads = object.reads();
+        assertThat(await(a.write(1, of(A, 1))))
+                .isInstanceOfSatisfying(
+                        StoreAnswer.Unknown.class,
+                        answer -> assertThat(answer.problem().why())
+                                .isEqualTo("it refuses a write over the version that it has"));
+        assertThat(object.reads()).isEqualTo(reads + 1);
+        pathA.behaves(Network.FINE);
+        assertThat(await(a.write(1, of(A, 1)))).isInstanceOf(StoreAnswer.Written.class);
+    }
+
+    @Test
     void aWriteThatArrivesLateOrTwiceReplacesNothingNewer() throws Exception {
         await(a.create(1));
         await(b.read());

@@ -1,6 +1,7 @@
 package io.genericark.store.objects;
 
 import io.genericark.core.Diagnostic;
+import io.genericark.store.ReadAnswer;
 import io.genericark.store.SharedObject;
 import io.genericark.store.WriteAnswer;
 import io.genericark.store.s3.S3Object;
@@ -9,6 +10,7 @@ import java.util.Optional;
 
 /**
  * Whether a service keeps its conditions. Some that speak the protocol of S3 ignore them: two nodes could both have the third vote.
+ * Others refuse every replacement: no node could have it.
  */
 public final class ConditionCheck {
     private static final String NO_VERSION = "\"00000000000000000000000000000000\"";
@@ -16,22 +18,52 @@ public final class ConditionCheck {
     private ConditionCheck() {}
 
     /**
-     * Tries two writes that must be refused. For an object that was just created and that nobody else uses yet: a service that ignores the
-     * conditions replaces it, by the same content.
+     * Tries a write that must succeed, then two that must be refused. For an object that was just created and that nobody else uses yet:
+     * it gets a new version with the same content.
      *
-     * @param content of the object
      * @return why the object cannot be the third vote; empty if it can
      */
-    public static Optional<Diagnostic> problem(SharedObject object, ByteBuffer content) {
-        return problem(object, "a write over another version", object.replace(NO_VERSION, content.duplicate()))
-                .or(() -> problem(object, "creating it a second time", object.create(content.duplicate())));
+    public static Optional<Diagnostic> problem(SharedObject object) {
+        return switch (object.read()) {
+            case ReadAnswer.Found(String version, ByteBuffer content) ->
+                unlessWritten(object, object.replace(version, content.duplicate()))
+                        .or(() -> unlessRefused(
+                                object,
+                                "a write over another version",
+                                object.replace(NO_VERSION, content.duplicate())))
+                        .or(() ->
+                                unlessRefused(object, "creating it a second time", object.create(content.duplicate())));
+            case ReadAnswer.Missing _ -> Optional.of(gone(object, "reading it"));
+            case ReadAnswer.Unreachable unreachable -> Optional.of(unreachable.problem());
+        };
+    }
+
+    private static Optional<Diagnostic> unlessWritten(SharedObject object, WriteAnswer answer) {
+        return switch (answer) {
+            case WriteAnswer.Written _ -> Optional.empty();
+            case WriteAnswer.Conflict _ ->
+                Optional.of(Diagnostic.error(
+                        object.location() + " cannot be the third vote",
+                        service(object) + " refused a write over the version that it has",
+                        "use a bucket of Amazon S3, or a directory on NFS or EFS"));
+            case WriteAnswer.Missing _ -> Optional.of(gone(object, "replacing it"));
+            case WriteAnswer.Unknown unknown -> Optional.of(unknown.problem());
+            case WriteAnswer.Denied denied -> Optional.of(denied.problem());
+        };
+    }
+
+    private static Diagnostic gone(SharedObject object, String tried) {
+        return Diagnostic.error(
+                object.location() + " cannot be the third vote",
+                "it was gone when " + tried + " was tried",
+                "find out what deletes it, and try again");
     }
 
     private static String service(SharedObject object) {
         return object instanceof S3Object inS3 ? inS3.service() : "its file system";
     }
 
-    private static Optional<Diagnostic> problem(SharedObject object, String tried, WriteAnswer answer) {
+    private static Optional<Diagnostic> unlessRefused(SharedObject object, String tried, WriteAnswer answer) {
         return switch (answer) {
             case WriteAnswer.Conflict refused -> Optional.empty();
             case WriteAnswer.Written ignored ->
@@ -40,11 +72,7 @@ public final class ConditionCheck {
                         service(object) + " accepted " + tried + ": it ignores the conditions of writes, so both nodes"
                                 + " could act at once",
                         "use a bucket of Amazon S3, or a directory on NFS or EFS"));
-            case WriteAnswer.Missing missing ->
-                Optional.of(Diagnostic.error(
-                        object.location() + " cannot be the third vote",
-                        "it was gone when " + tried + " was tried",
-                        "find out what deletes it, and try again"));
+            case WriteAnswer.Missing _ -> Optional.of(gone(object, tried));
             case WriteAnswer.Unknown unknown -> Optional.of(unknown.problem());
             case WriteAnswer.Denied denied -> Optional.of(denied.problem());
         };

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A request that is slow or fails is sent again, while the first one may still be done. If the condition no longer holds then, the object
  * is read: its stamps tell whether an earlier attempt has done it.
+ *
+ * <p>Ceph's gateway and some other services send an ETag in quotes, but accept it only without. The first replacement that succeeds decides the
+ * form. Quotes are left out only after the service has refused them over an unchanged object.
  */
 public final class S3Object implements SharedObject {
     private static final int ATTEMPTS_IN_TIME = 4;
@@ -34,6 +37,13 @@ public final class S3Object implements SharedObject {
     private final S3Problems problems;
     private final Duration within;
     private volatile ReadAnswer.@Nullable Found last;
+    private volatile @Nullable TagForm accepted;
+
+    /** How {@code If-Match} names an ETag. */
+    private enum TagForm {
+        AS_RECEIVED,
+        BARE
+    }
 
     /**
      * Sends nothing yet.
@@ -76,12 +86,34 @@ public final class S3Object implements SharedObject {
 
     @Override
     public WriteAnswer create(ByteBuffer content) {
-        return write(Map.of("if-none-match", "*"), StampedContent.first(content));
+        return write(Map.of("if-none-match", "*"), StampedContent.first(content), end());
     }
 
     @Override
     public WriteAnswer replace(String version, ByteBuffer content) {
-        return write(Map.of("if-match", StampedContent.compared(version)), StampedContent.over(version, content));
+        long end = end();
+        StampedContent stamped = StampedContent.over(version, content);
+        TagForm known = accepted;
+        WriteAnswer answer = replace(version, known == null ? TagForm.AS_RECEIVED : known, stamped, end);
+        return known == null && answer instanceof WriteAnswer.Conflict && wasLastRead(version)
+                ? replace(version, TagForm.BARE, stamped, end)
+                : answer;
+    }
+
+    private WriteAnswer replace(String version, TagForm form, StampedContent stamped, long end) {
+        String tag = StampedContent.compared(version);
+        WriteAnswer answer =
+                write(Map.of("if-match", form == TagForm.BARE ? tag.replace("\"", "") : tag), stamped, end);
+        if (answer instanceof WriteAnswer.Written) {
+            accepted = form;
+        }
+        return answer;
+    }
+
+    /** A conflict is answered only after a read. */
+    private boolean wasLastRead(String version) {
+        ReadAnswer.Found found = last;
+        return found != null && found.version().equals(version);
     }
 
     private long end() {
@@ -128,8 +160,7 @@ public final class S3Object implements SharedObject {
                 "name another key in the configuration, or delete the object if nobody needs it");
     }
 
-    private WriteAnswer write(Map<String, String> condition, StampedContent stamped) {
-        long end = end();
+    private WriteAnswer write(Map<String, String> condition, StampedContent stamped, long end) {
         ByteBuffer bytes = stamped.bytes();
         Map<String, String> headers = headersOfWrite(condition, bytes);
         Attempts.Outcome outcome = attempts.run(() -> requests.send("PUT", headers, bytes), end);

@@ -2,6 +2,7 @@ package io.genericark.store.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.store.ReadAnswer;
 import io.genericark.store.SharedObject;
 import io.genericark.store.WriteAnswer;
 import io.genericark.store.s3.FakeS3;
@@ -24,12 +25,11 @@ class ConditionCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"s3://my-bucket/ark/prod", "."})
-    void aServiceThatKeepsItsConditionsPassesAndTheObjectStaysAsItWas(String address) throws Exception {
+    void aServiceThatKeepsItsConditionsPassesAndTheObjectKeepsItsContent(String address) throws Exception {
         try (SharedObject object = open(address)) {
-            WriteAnswer created = object.create(CONTENT);
-            assertThat(ConditionCheck.problem(object, CONTENT)).isEmpty();
-            assertThat(object.replace(((WriteAnswer.Written) created).version(), CONTENT))
-                    .isInstanceOf(WriteAnswer.Written.class);
+            object.create(CONTENT);
+            assertThat(ConditionCheck.problem(object)).isEmpty();
+            assertThat(((ReadAnswer.Found) object.read()).content()).isEqualTo(CONTENT);
         }
     }
 
@@ -38,10 +38,34 @@ class ConditionCheckTest {
         s3.ignoresConditions = true;
         try (SharedObject object = open("s3://my-bucket/ark/prod?endpoint=https://objects.example")) {
             object.create(CONTENT);
-            assertThat(ConditionCheck.problem(object, CONTENT)).hasValueSatisfying(problem -> {
+            assertThat(ConditionCheck.problem(object)).hasValueSatisfying(problem -> {
                 assertThat(problem.why()).startsWith("objects.example accepted a write over another version");
                 assertThat(problem.next()).contains("Amazon S3");
             });
+        }
+    }
+
+    @Test
+    void aServiceThatRefusesEveryReplacementIsRefusedByName() throws Exception {
+        s3.expectedTag = _ -> "nothing fits";
+        try (SharedObject object = open("s3://my-bucket/ark/prod?endpoint=https://objects.example")) {
+            object.create(CONTENT);
+            assertThat(ConditionCheck.problem(object))
+                    .hasValueSatisfying(problem -> assertThat(problem.why())
+                            .isEqualTo("objects.example refused a write over the version that it has"));
+        }
+    }
+
+    @Test
+    void aServiceThatWantsItsETagsWithoutQuotesPassesAndEveryNodeCanWriteIt() throws Exception {
+        s3.expectedTag = tag -> tag.replace("\"", "");
+        try (SharedObject object = open("s3://my-bucket/ark/prod");
+                SharedObject other = open("s3://my-bucket/ark/prod")) {
+            object.create(CONTENT);
+            assertThat(ConditionCheck.problem(object)).isEmpty();
+            String version = ((ReadAnswer.Found) other.read()).version();
+            assertThat(other.replace(version, CONTENT)).isInstanceOf(WriteAnswer.Written.class);
+            assertThat(object.replace(version, CONTENT)).isInstanceOf(WriteAnswer.Conflict.class);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /** S3 in memory, without a socket. Writes keep their conditions, as S3 documents them, unless {@link #ignoresConditions} is set. */
 public final class FakeS3 implements Http {
@@ -33,6 +34,9 @@ public final class FakeS3 implements Http {
     final List<Request> requests = new CopyOnWriteArrayList<>();
     final Queue<Fault> faultsOfWrites = new ConcurrentLinkedQueue<>();
     public volatile boolean ignoresConditions;
+
+    /** What a write must name in {@code If-Match}, given the ETag of the object. */
+    public volatile UnaryOperator<String> expectedTag = tag -> tag;
 
     private final Map<URI, Answer> objects = new HashMap<>();
 
@@ -62,7 +66,8 @@ public final class FakeS3 implements Http {
             if (headers.containsKey("if-match") && now == null) {
                 return error(404, "NoSuchKey");
             }
-            if (headers.containsKey("if-match") ? !isSame : now != null) {
+            if (now != null
+                    && !expectedTag.apply(now.header("etag").orElseThrow()).equals(headers.get("if-match"))) {
                 return error(412, "PreconditionFailed");
             }
         }

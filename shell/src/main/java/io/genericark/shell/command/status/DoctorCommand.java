@@ -55,6 +55,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Checks whether a takeover would work: permissions, access to AWS, the clock, programs, files.",
             "Changes nothing. Without TAG and --node, also shows what the other nodes found in their last check (ark.preflight.interval).",
+            "The problems of ark status count, too: an error or an unusable store gives exit code 1, and a warning 3.",
             "Exit code 1 if a start would fail somewhere, 3 if there are warnings or unknown results, or something got worse."
         })
 public final class DoctorCommand extends Subcommand implements Callable<Integer> {
@@ -66,7 +67,8 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
             NodeId on,
             List<Examination> examinations,
             List<PreflightIssue> elsewhere,
-            List<ProblemRow> machine) {}
+            List<ProblemRow> machine,
+            List<ProblemRow> problems) {}
 
     @Mixin
     private RehearsalOptions rehearsal = new RehearsalOptions();
@@ -164,7 +166,13 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         var examinations = fresh.orElse(List.of());
         var snapshot = snapshot();
         var on = node.in(snapshot);
-        var machine = new ArrayList<>(aws ? List.<ProblemRow>of() : machine(snapshot, on));
+        var problems = aws ? TakeoverProblems.NONE : TakeoverProblems.of(snapshot, node.given());
+        var machine = new ArrayList<ProblemRow>();
+        if (!aws) {
+            Stream.concat(problems.expected().stream(), machine(snapshot, on).stream())
+                    .filter(row -> !problems.rows().contains(row))
+                    .forEach(machine::add);
+        }
         if (!node.isGiven()) {
             machine.addAll(new RegionCheck(ark(), snapshot).warnings());
         }
@@ -177,13 +185,17 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
                         + earlier.stream()
                                 .map(issue -> StatusText.problem(issue.toProblem(), page))
                                 .collect(Collectors.joining())
+                        + problems.rows().stream()
+                                .map(row -> StatusText.problem(row, page))
+                                .collect(Collectors.joining())
                         + machine.stream()
                                 .map(row -> StatusText.note(row, page))
                                 .collect(Collectors.joining()),
                 () -> Json.document(
-                        "ark.doctor/1", new Examined(snapshot.report().node(), on, examinations, earlier, machine)),
+                        "ark.doctor/1",
+                        new Examined(snapshot.report().node(), on, examinations, earlier, machine, problems.rows())),
                 () -> examinations.stream().map(e -> e.tag().value()).toList());
-        var exit = exit(examinations, earlier);
+        var exit = problems.worsen(exit(examinations, earlier));
         return (exit == Exit.OK && fresh.isEmpty() ? Exit.DEGRADED : exit).code();
     }
 

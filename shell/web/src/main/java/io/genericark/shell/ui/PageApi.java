@@ -3,7 +3,6 @@ package io.genericark.shell.ui;
 import io.genericark.admin.AdminReply;
 import io.genericark.admin.AdminRequest;
 import io.genericark.admin.Permission;
-import io.genericark.core.ClusterEvent;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
@@ -18,6 +17,7 @@ import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.session.Time;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.EventRow;
 import io.genericark.shell.view.OperationRow;
 import io.genericark.shell.view.ResourceFilter;
 import io.genericark.shell.view.ResourceRow;
@@ -49,6 +49,7 @@ public final class PageApi {
      */
     record Overview(
             StatusView status,
+            @Nullable StoreRow store,
             ResourceFilter.Selection selection,
             String user,
             Permission permission,
@@ -56,7 +57,7 @@ public final class PageApi {
             long silentAfterMillis,
             Map<String, Map<String, String>> parameters,
             Map<String, Message> notes,
-            List<ClusterEvent> events,
+            List<EventRow> events,
             List<VipDiagram> vips,
             Demo.@Nullable State demo) {}
 
@@ -91,6 +92,7 @@ public final class PageApi {
         var status = StatusView.of(snapshot);
         return new Overview(
                 status,
+                StoreRow.of(snapshot).orElse(null),
                 ResourceFilter.select(status, filter),
                 user.name(),
                 user.permission(),
@@ -105,7 +107,9 @@ public final class PageApi {
                         .filter(row -> !row.note().isEmpty())
                         .collect(Collectors.toMap(
                                 ResourceRow::tag, row -> Message.of("{}", Message.unstructured(row.note())))),
-                events.subList(Math.max(0, events.size() - EVENTS), events.size()),
+                events.subList(Math.max(0, events.size() - EVENTS), events.size()).stream()
+                        .map(event -> EventRow.of(event).worded(StateWords::of))
+                        .toList(),
                 user.mayRunKits() ? vips.diagrams(access, snapshot) : List.of(),
                 demo.map(Demo::state).orElse(null));
     }

@@ -1,4 +1,4 @@
-// The nodes, and the communication paths to them.
+// The voters: the nodes with the communication paths to them, and the store.
 
 import { askDrain, askNodeMaintenance } from './actions.js';
 import { badge, button, card, details } from './parts.js';
@@ -11,13 +11,27 @@ import { ago, duration, t } from './text.js';
  * @param {Permission} permission
  */
 export function nodes(overview, permission) {
-  const store = overview.status.store;
+  const line = overview.status.store;
   return card(
     'nodes',
     t('Nodes'),
-    h('ul', { class: 'rows' }, overview.status.nodes.map((each) => row(each, overview, permission))),
-    store && h('p', { class: 'dim' }, store),
+    h('ul', { class: 'rows' }, overview.status.nodes.map((each) => row(each, overview, permission)), overview.store && storeRow(overview.store, line)),
+    !overview.store && line && h('p', { class: 'dim' }, line),
   );
+}
+
+/**
+ * @param {StoreRow} store
+ * @param {string} line
+ */
+function storeRow(store, line) {
+  const badges = {
+    ONLINE: badge('good', t('online')),
+    JOINING: badge('warning', t('being added')),
+    FAILED: badge('bad', t('failed')),
+    UNKNOWN: badge('warning', t('unknown')),
+  };
+  return h('li', { id: 'store', class: 'node' }, h('b', null, t('Store')), badges[store.state], details(line));
 }
 
 /**

@@ -85,6 +85,8 @@ interface Service {
 
 interface Overview {
   status: Status;
+  /** See StoreRow.java. */
+  store: StoreRow | null;
   /** See ResourceFilter.java. */
   selection: { filter: string; tags: string[]; error: string | null };
   user: string;
@@ -99,6 +101,10 @@ interface Overview {
   events: { index: number; atMillis: number; severity: Severity; text: string; by: string; number: string }[];
   vips: VipDiagram[];
   demo: DemoState | null;
+}
+
+interface StoreRow {
+  state: 'ONLINE' | 'JOINING' | 'FAILED' | 'UNKNOWN';
 }
 
 interface VipDiagram {

@@ -1,0 +1,153 @@
+package io.genericark.node.membership;
+
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
+import io.genericark.core.NodeId;
+import io.genericark.core.node.NodeView;
+import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.MembershipState;
+import io.genericark.core.state.StoreProblems;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The states of the membership that end by themselves within seconds, each with the problem that it is when it does not. Pure.
+ *
+ * @param firstStore where the store of a new cluster is, until it votes
+ * @param isFormationExplained whether another problem says why this node is in no cluster
+ */
+record PassingStates(NodeView view, Optional<String> firstStore, boolean isFormationExplained) {
+    /** Whom a state concerns, which decides who reports it. */
+    enum Scope {
+        NODE,
+        CLUSTER,
+        /** The cluster, but each node may have a reason of its own. */
+        AWAITED_STORE
+    }
+
+    /** @param overdue its title is the same while the state lasts */
+    record State(Scope scope, Diagnostic overdue) {}
+
+    private ClusterState cluster() {
+        return view.cluster();
+    }
+
+    /** A store that has not been tried is not ok. Each node sees that by itself, and at once. */
+    List<Diagnostic> untriedStore() {
+        var silent = silentStore();
+        if (silent.isPresent()) {
+            return List.of(silent.get());
+        }
+        return firstStore.stream()
+                .map(place -> Diagnostic.warning(
+                        StoreProblems.beingAdded(place),
+                        "",
+                        "keep both nodes running, and follow the change: ark history events -f"))
+                .toList();
+    }
+
+    List<State> all() {
+        if (!cluster().isFormed()) {
+            return isFormationExplained ? List.of() : List.of(new State(Scope.NODE, noCluster()));
+        }
+        return Stream.of(
+                        awaitedStore().map(overdue -> new State(Scope.AWAITED_STORE, overdue)),
+                        silentStore().map(cause -> new State(Scope.NODE, StoreProblems.withLease(cause))),
+                        keptVote().map(overdue -> new State(Scope.CLUSTER, overdue)),
+                        unconfirmedVoters().map(overdue -> new State(Scope.CLUSTER, overdue)),
+                        nodeChange().map(overdue -> new State(Scope.CLUSTER, overdue)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** One node reports what concerns the cluster. */
+    boolean speaksForCluster() {
+        return joined().findFirst().equals(Optional.of(view.self()));
+    }
+
+    private Stream<NodeId> joined() {
+        return cluster().nodes().values().stream()
+                .filter(node -> node.presence() == MembershipState.JOINED
+                        && node.suspectedBy().isEmpty())
+                .map(ClusterNode::id);
+    }
+
+    private static Diagnostic noCluster() {
+        return Diagnostic.error(
+                "joining the cluster takes too long",
+                "this node has not received the cluster's state",
+                "check that all nodes run and reach each other's TCP port, and read: ark logs");
+    }
+
+    private Optional<Diagnostic> awaitedStore() {
+        var chosen = cluster().reconfiguration().store();
+        return (chosen == null ? firstStore : Optional.of(chosen.address()))
+                .map(place -> Diagnostic.error(
+                        Message.of("adding the store {} takes too long", place),
+                        cluster().store() == null
+                                ? "no store votes, so no service fails over"
+                                : "the old store votes until both nodes have written the new one",
+                        chosen == null
+                                ? "check that both nodes run, or name another place: ark cluster store add ADDRESS"
+                                : "check that both nodes run, or name another place: ark cluster store renew ADDRESS"));
+    }
+
+    private Optional<Diagnostic> silentStore() {
+        return Optional.ofNullable(cluster().store())
+                .filter(_ -> view.store().seen() == null && view.store().isWorking())
+                .map(store -> Diagnostic.warning(
+                        Message.of("the store {} has not answered yet", store.place()), "", "ark cluster quorum"));
+    }
+
+    private Optional<Diagnostic> keptVote() {
+        var store = cluster().store();
+        if (store == null
+                || store.holder() == null
+                || joined().count() < cluster().nodes().size()) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                Message.of("{} keeps the vote of the store although both nodes take part", store.holder()),
+                "a takeover from that node would take longer",
+                "ark cluster quorum"));
+    }
+
+    /** A change of the timing is confirmed in the same way. */
+    private Optional<Diagnostic> unconfirmedVoters() {
+        var confirmed = cluster().votersConfirmed();
+        var store = cluster().store();
+        var byStore = store != null && confirmed.stream().anyMatch(store::isHeldBy) ? 1 : 0;
+        if (confirmed.size() + byStore >= cluster().majority()) {
+            return Optional.empty();
+        }
+        return Optional.of(Diagnostic.warning(
+                Message.of(
+                        "confirming version {} of the voters takes too long",
+                        cluster().votersVersion()),
+                "until a majority has confirmed it, nodes, store and timing cannot be changed",
+                "ark node list"));
+    }
+
+    /** The other steps wait for an operator or for services, and their problems say so. */
+    private Optional<Diagnostic> nodeChange() {
+        var change = cluster().reconfiguration().nodes();
+        if (change == null) {
+            return Optional.empty();
+        }
+        return switch (change.next(cluster())) {
+            case ADD, STOP -> Optional.empty();
+            case JOIN ->
+                Optional.of(Diagnostic.warning(
+                        Message.of("adding the node {} takes too long", change.adding()),
+                        "it has the log, but has not joined",
+                        "ark why " + change.adding()));
+            case REMOVE ->
+                Optional.of(Diagnostic.warning(
+                        Message.of("removing the node {} takes too long", change.removing()),
+                        "it still counts as a voter, so the cluster survives fewer failures",
+                        "ark why " + change.removing()));
+        };
+    }
+}
