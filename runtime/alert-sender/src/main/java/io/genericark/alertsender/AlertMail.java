@@ -1,6 +1,7 @@
 package io.genericark.alertsender;
 
 import io.genericark.alert.Alert;
+import io.genericark.alert.AlertKind;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.messages.Language;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * An alert as a mail. Its ID follows from the alert, so that mail programs show the end of an incident below its beginning, and many servers
@@ -29,8 +29,8 @@ final class AlertMail extends MimeMessage {
         if (!alert.number().isEmpty()) {
             setHeader("X-Ark-Number", alert.number());
         }
-        if (alert.state() == Alert.State.ENDED) {
-            setHeader("References", id(Alert.State.BEGUN));
+        if (alert.state() == Alert.State.ENDED || alert.sequence() > 0) {
+            setHeader("References", id("begun"));
         }
         if (alert.severity() == Severity.ERROR && alert.state() == Alert.State.BEGUN) {
             setHeader("Importance", "high");
@@ -39,13 +39,12 @@ final class AlertMail extends MimeMessage {
 
     @Override
     protected void updateMessageID() throws MessagingException {
-        setHeader("Message-ID", id(alert.state()));
+        setHeader("Message-ID", id(alert.messageKey().substring(alert.id().length() + 1)));
     }
 
-    private String id(Alert.State state) {
+    private String id(String step) {
         var cluster = alert.cluster().replaceAll("[^A-Za-z0-9.-]+", "-");
-        return "<%s.%s.%d@%s.ark>"
-                .formatted(alert.id(), state.name().toLowerCase(Locale.ROOT), alert.atMillis(), cluster);
+        return "<%s.%s.%d@%s.ark>".formatted(alert.id(), step, alert.atMillis(), cluster);
     }
 
     static String body(Alert alert, Language language) {
@@ -58,7 +57,7 @@ final class AlertMail extends MimeMessage {
                 Message.of("Cluster:  {}, reported by {}", Alert.oneLine(alert.cluster()), Alert.oneLine(alert.node())),
                 Message.of("Began:    {}", time(alert.atMillis())),
                 Message.of("Ended:    {}", alert.endMillis() == 0 ? "" : time(alert.endMillis())),
-                Message.of("Incident: {}", alert.id()),
+                Message.of("Incident: {}", alert.kind() == AlertKind.SUMMARY ? "" : alert.id()),
                 Message.of("Number:   {}", alert.number()));
         fields.stream()
                 .filter(field -> !field.values().getFirst().text().isEmpty())

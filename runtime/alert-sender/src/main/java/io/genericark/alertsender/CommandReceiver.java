@@ -51,8 +51,8 @@ final class CommandReceiver implements Receiver {
                         .strip()
                         .lines()
                         .toList();
-                throw new IOException(
-                        words().getFirst() + " ended with " + code + (said.isEmpty() ? "" : ": " + said.getLast()));
+                var what = words().getFirst() + " ended with " + code;
+                throw new RefusalException(what, said.isEmpty() ? what : what + ": " + said.getLast());
             }
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -71,6 +71,7 @@ final class CommandReceiver implements Receiver {
         variables.put("ID", alert.id());
         variables.put("KIND", alert.kind().word());
         variables.put("STATE", alert.state().name().toLowerCase(Locale.ROOT));
+        variables.put("OUTCOME", alert.outcome().name().toLowerCase(Locale.ROOT));
         variables.put("SEVERITY", alert.severity().name().toLowerCase(Locale.ROOT));
         variables.put("CLUSTER", alert.cluster());
         variables.put("NODE", alert.node());

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 /** Attempts to reach destinations, each within a time limit. Thread-safe. */
 public final class Delivery {
     private static final long LIMIT_SECONDS = 40;
+    private static final int LONGEST_DETAIL = 300;
 
     private final Path secretsDir;
     private final long limitMillis;
@@ -29,25 +30,34 @@ public final class Delivery {
     /**
      * What went wrong with a message.
      *
-     * @param reason without secrets
+     * @param reason for problems and logs: without the answer of a webhook or a command
+     * @param detail for an administrator who tests the destination: with that answer, in which known secrets are masked
      * @param isPartial some recipients have got it
      */
-    record Failure(String reason, boolean isPartial) {
+    record Failure(String reason, String detail, boolean isPartial) {
         Failure(String reason) {
             this(reason, false);
         }
+
+        Failure(String reason, boolean isPartial) {
+            this(reason, reason, isPartial);
+        }
     }
 
-    /** Why the alert did not reach all recipients, without secrets; empty when it did. Blocks up to the time limit. */
+    /**
+     * Why the alert did not reach all recipients; empty when it did. It quotes the receiver, so it is only for those who may read the
+     * secrets. Blocks up to the time limit.
+     */
     public Optional<String> failure(Destination destination, Alert alert) throws InterruptedException {
-        return attempt(destination, alert).map(Failure::reason);
+        return attempt(destination, alert).map(Failure::detail);
     }
 
     Optional<Failure> attempt(Destination destination, Alert alert) throws InterruptedException {
         var masking = new Masking();
         var attempt = new FutureTask<>(() -> {
-            Receiver.of(destination, destination.withSecrets(secretsDir, masking))
-                    .send(alert, destination.language());
+            var receiver = Receiver.of(destination, destination.withSecrets(secretsDir, masking));
+            receiver.credentials().forEach(masking::add);
+            receiver.send(alert, destination.language());
             return alert;
         });
         // a thread that hangs in the network ends with the process
@@ -60,9 +70,19 @@ public final class Delivery {
             return Optional.of(new Failure("no answer within " + limitMillis / 1_000 + " s"));
         } catch (ExecutionException e) {
             var cause = e.getCause() == null ? e : e.getCause();
-            return Optional.of(new Failure(
-                    Alert.oneLine(masking.apply(reason(cause))), cause instanceof PartialDeliveryException));
+            var reason = Alert.oneLine(masking.apply(reason(cause)));
+            var detail = cause instanceof RefusalException refusal
+                    ? cut(Alert.oneLine(masking.apply(refusal.withAnswer())), LONGEST_DETAIL)
+                    : reason;
+            return Optional.of(new Failure(reason, detail, cause instanceof PartialDeliveryException));
         }
+    }
+
+    /** At most so many chars, and no half of a character. */
+    static String cut(String text, int longest) {
+        return text.length() <= longest
+                ? text
+                : text.substring(0, Character.isLowSurrogate(text.charAt(longest)) ? longest - 1 : longest);
     }
 
     private static String reason(Throwable failure) {

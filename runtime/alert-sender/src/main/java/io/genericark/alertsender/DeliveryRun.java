@@ -2,6 +2,7 @@ package io.genericark.alertsender;
 
 import io.genericark.alert.Alert;
 import io.genericark.alert.Attempts;
+import io.genericark.alert.Backlog;
 import io.genericark.alert.Destination;
 import io.genericark.alert.Outbox;
 import io.genericark.alert.Outbox.Box;
@@ -11,8 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -23,10 +22,6 @@ import java.util.stream.Collectors;
 final class DeliveryRun {
     private static final long CHECK_EVERY_MILLIS = 200;
     private static final long SOON_MILLIS = 10_000;
-    private static final long GIVE_UP_MILLIS = 86_400_000;
-
-    /** So many alerts for one destination at a time become one message. */
-    private static final int STORM = 6;
 
     private final Outbox outbox;
     private final List<Destination> destinations;
@@ -93,14 +88,12 @@ final class DeliveryRun {
 
     private void deliver(Destination destination) {
         try {
-            var attempts = outbox.attempts(destination.name());
-            var waiting = outbox.list(Box.WAITING).stream()
-                    .filter(entry -> entry.destination().equals(destination.name()))
-                    .toList();
-            var together = waiting.size() >= STORM || attempts.isBusy(clock.nowMillis());
-            var alerts = read(together ? waiting : waiting.stream().limit(1).toList());
-            if (!alerts.isEmpty()) {
-                deliver(destination, alerts, attempts);
+            var backlog = new Backlog(outbox, destination);
+            var batch = backlog.next(clock.nowMillis());
+            if (batch.isPresent()) {
+                var failure = attempt.failure(destination, batch.get().message());
+                var now = clock.nowMillis();
+                backlog.attempted(batch.get(), before -> after(before, failure, now), now);
             }
         } catch (IOException e) {
             System.err.println("cannot use " + outbox.directory() + ": " + e);
@@ -111,34 +104,8 @@ final class DeliveryRun {
         }
     }
 
-    private void deliver(Destination destination, SortedMap<OutboxEntry, Alert> alerts, Attempts before)
-            throws IOException, InterruptedException {
-        var all = List.copyOf(alerts.values());
-        var failure = attempt.failure(destination, all.size() == 1 ? all.getFirst() : Alert.summary(all));
-        var now = clock.nowMillis();
-        var after = failure.map(
-                        why -> why.isPartial() ? before.partly(why.reason(), now) : before.failed(why.reason(), now))
+    private static Attempts after(Attempts before, Optional<Delivery.Failure> failure, long now) {
+        return failure.map(why -> why.isPartial() ? before.partly(why.reason(), now) : before.failed(why.reason(), now))
                 .orElse(before.succeeded(now));
-        var arrived = after.failures() == 0;
-        var givenUp = !arrived && now - after.failingSinceMillis() > GIVE_UP_MILLIS;
-        if (arrived || givenUp) {
-            for (var entry : alerts.keySet()) {
-                outbox.done(entry, givenUp ? Box.FAILED : Box.SENT);
-            }
-        }
-        outbox.save(destination.name(), after);
-    }
-
-    private SortedMap<OutboxEntry, Alert> read(List<OutboxEntry> entries) throws IOException {
-        var alerts = new TreeMap<OutboxEntry, Alert>(OutboxEntry.ORDER);
-        for (var entry : entries) {
-            var alert = outbox.read(entry, Box.WAITING);
-            if (alert.isPresent()) {
-                alerts.put(entry, alert.get());
-            } else {
-                outbox.done(entry, Box.FAILED); // damaged
-            }
-        }
-        return alerts;
     }
 }

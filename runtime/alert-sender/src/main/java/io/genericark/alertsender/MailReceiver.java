@@ -12,9 +12,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
@@ -72,6 +75,19 @@ final class MailReceiver implements Receiver {
             throw new PartialDeliveryException(
                     "the server refused " + refused + ", and took the mail for the others", e);
         }
+    }
+
+    /** As AUTH LOGIN and AUTH PLAIN send the password. */
+    @Override
+    public List<String> credentials() {
+        var user = settings.getString("user");
+        var password = settings.getString("password");
+        var plain = "\0" + user + "\0" + password;
+        return password.isEmpty()
+                ? List.of()
+                : Stream.of(password, plain, user + plain)
+                        .map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
+                        .toList();
     }
 
     private String recipients() {

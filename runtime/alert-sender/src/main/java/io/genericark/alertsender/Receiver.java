@@ -6,6 +6,7 @@ import io.genericark.alert.Destination;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.http.JdkHttp;
 import io.genericark.messages.Language;
+import java.util.List;
 
 /** Reaches one destination. For one thread. */
 interface Receiver {
@@ -15,6 +16,11 @@ interface Receiver {
      * @throws Exception when it was not; the message is for an operator
      */
     void send(Alert alert, Language language) throws Exception;
+
+    /** What may grant access, in the parts and encodings in which an error may quote it. Whole secrets are masked anyway. */
+    default List<String> credentials() {
+        return List.of();
+    }
 
     /** @param settings of the destination, with the text of its secrets */
     static Receiver of(Destination destination, Config settings) {

@@ -171,9 +171,9 @@ final class SnmpReceiver implements Receiver {
                 alert.severity().name().toLowerCase(Locale.ROOT),
                 alert.cluster(),
                 alert.node(),
-                alert.subject(),
+                Alert.oneLine(alert.subject()),
                 alert.text(language),
-                alert.next(),
+                Alert.oneLine(alert.next()),
                 alert.number());
         var values = new java.util.ArrayList<VariableBinding>();
         values.add(new VariableBinding(SnmpConstants.sysUpTime, new TimeTicks(seconds * 100L & 0xFFFFFFFFL)));

@@ -62,7 +62,7 @@ final class SnsReceiver implements Receiver {
                         "cluster",
                         text(alert.cluster())));
         if (topic.endsWith(".fifo")) {
-            request.messageGroupId(alert.cluster()).messageDeduplicationId(alert.id() + "-" + state);
+            request.messageGroupId(alert.cluster()).messageDeduplicationId(alert.messageKey());
         }
         var _ = AwsCall.write("sns:Publish", words[REGION], "the alert was not published to " + topic)
                 .run(() -> client.publish(request.build()));

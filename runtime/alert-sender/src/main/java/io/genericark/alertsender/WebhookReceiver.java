@@ -3,6 +3,7 @@ package io.genericark.alertsender;
 import com.typesafe.config.Config;
 import io.genericark.alert.Alert;
 import io.genericark.alert.AlertJson;
+import io.genericark.alert.WebhookFormat;
 import io.genericark.http.Http;
 import io.genericark.messages.Language;
 import java.io.IOException;
@@ -13,17 +14,18 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Posts alerts as JSON, through the proxies that the environment names. */
 final class WebhookReceiver implements Receiver {
     private static final Duration WITHIN = Duration.ofSeconds(30);
-    private static final int LONGEST_ANSWER = 200;
+
+    /** Shorter parts are ordinary words. */
+    private static final int SHORTEST_TOKEN = 6;
 
     private final Config settings;
     private final Http http;
@@ -36,24 +38,46 @@ final class WebhookReceiver implements Receiver {
     @Override
     public void send(Alert alert, Language language)
             throws IOException, InterruptedException, GeneralSecurityException {
-        var body = body(alert, language).getBytes(StandardCharsets.UTF_8);
+        for (var body : bodies(alert, language)) {
+            post(body.getBytes(StandardCharsets.UTF_8), alert.messageKey());
+        }
+    }
+
+    private void post(byte[] body, String messageKey)
+            throws IOException, InterruptedException, GeneralSecurityException {
         var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         headers.put("Content-Type", "application/json");
-        headers.put("Idempotency-Key", alert.id() + "-" + alert.state().name().toLowerCase(Locale.ROOT));
-        if (settings.hasPath("headers")) {
-            settings.getObject("headers")
-                    .forEach((name, value) -> headers.put(name, String.valueOf(value.unwrapped())));
-        }
+        headers.put("Idempotency-Key", messageKey);
+        headers.putAll(ownHeaders());
         var key = settings.getString("signing-key");
         if (!key.isEmpty()) {
             headers.put("X-Ark-Signature", "sha256=" + signature(key, body));
         }
         var answer = http.send(new Http.Request("POST", url(), headers, ByteBuffer.wrap(body), WITHIN));
         if (answer.status() / 100 != 2) {
-            var text = answer.text();
-            throw new IOException(
-                    "it answers " + answer.status() + " " + text.substring(0, Math.min(text.length(), LONGEST_ANSWER)));
+            var what = "it answers " + answer.status();
+            throw new RefusalException(what, what + " " + answer.text());
         }
+    }
+
+    private Map<String, String> ownHeaders() {
+        var headers = new TreeMap<String, String>();
+        if (settings.hasPath("headers")) {
+            settings.getObject("headers")
+                    .forEach((name, value) -> headers.put(name, String.valueOf(value.unwrapped())));
+        }
+        return headers;
+    }
+
+    /** The parts of the URL after its host, and the words of headers, also where they are written without a secret. */
+    @Override
+    public List<String> credentials() {
+        var afterHost = settings.getString("url").replaceFirst("^[^/]*//[^/?]*", "");
+        return Stream.concat(
+                        Stream.of(afterHost.split("[/?&=#]")),
+                        ownHeaders().values().stream().flatMap(value -> Stream.of(value.split("\\s"))))
+                .filter(part -> part.length() >= SHORTEST_TOKEN)
+                .toList();
     }
 
     private URI url() throws IOException {
@@ -68,31 +92,17 @@ final class WebhookReceiver implements Receiver {
         throw new IOException("url is not a URL such as https://example.com/alerts");
     }
 
-    private String body(Alert alert, Language language) throws IOException {
-        return switch (settings.getString("format").toLowerCase(Locale.ROOT)) {
-            case "json" -> AlertJson.document(alert, language);
-            case "text" -> JsonMapper.shared().writeValueAsString(Map.of("text", alert.text(language)));
-            case "teams" ->
-                JsonMapper.shared()
-                        .writeValueAsString(card(
-                                alert.text(language) + (language == Language.ENGLISH ? "\n" + alert.number() : "")));
-            default ->
-                throw new IOException(
-                        "format is '" + settings.getString("format") + "'; it can be json, text or teams");
+    private List<String> bodies(Alert alert, Language language) throws IOException {
+        var format = WebhookFormat.of(settings)
+                .orElseThrow(() -> new IOException("format is '" + settings.getString("format")
+                        + "'; it can be json, text, slack, teams or pagerduty"));
+        return switch (format) {
+            case JSON -> List.of(AlertJson.document(alert, language));
+            case TEXT -> List.of(ChatMessages.text(alert, language));
+            case SLACK -> List.of(ChatMessages.slack(alert, language));
+            case TEAMS -> List.of(ChatMessages.teams(alert, language));
+            case PAGERDUTY -> PagerDutyEvents.of(alert, language, settings.getString("routing-key"));
         };
-    }
-
-    /** As a workflow of Microsoft Teams expects it. */
-    private static Map<String, Object> card(String text) {
-        var lines = text.lines()
-                .map(line -> Map.of("type", "TextBlock", "wrap", true, "text", line))
-                .toList();
-        var card = Map.of("type", "AdaptiveCard", "version", "1.2", "body", lines);
-        return Map.of(
-                "type",
-                "message",
-                "attachments",
-                List.of(Map.of("contentType", "application/vnd.microsoft.card.adaptive", "content", card)));
     }
 
     private static String signature(String key, byte[] body) throws GeneralSecurityException {

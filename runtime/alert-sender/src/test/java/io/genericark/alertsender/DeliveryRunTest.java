@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.alert.Alert;
 import io.genericark.alert.AlertJson;
+import io.genericark.alert.AlertKind;
 import io.genericark.alert.AlertsFile;
 import io.genericark.alert.Attempts;
+import io.genericark.alert.Backlog;
 import io.genericark.alert.Destination;
+import io.genericark.alert.NoticeId;
 import io.genericark.alert.Outbox;
 import io.genericark.alert.Outbox.Box;
 import io.genericark.alert.OutboxEntry;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.Severity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,5 +137,107 @@ class DeliveryRunTest {
         assertThat(outbox.list(Box.SENT)).hasSize(1);
         assertThat(outbox.attempts("mail").wasPartial()).isTrue();
         assertThat(outbox.attempts("mail").reason()).isEqualTo("the server refused x");
+    }
+
+    private static Alert begun(String id, Severity severity) {
+        return Alert.begun(id, AlertKind.FAILURE, "s" + id, new Diagnostic(severity, "down", "", ""), 1);
+    }
+
+    private static Alert ended(String id) {
+        return Alert.ended(id, AlertKind.FAILURE, "s" + id, Diagnostic.error("up", "", ""), 1, 2);
+    }
+
+    private void put(String destination, List<Alert> alerts) throws Exception {
+        for (var i = 0; i < alerts.size(); i++) {
+            outbox.put(new OutboxEntry(OutboxEntry.Origin.CLUSTER, new NoticeId(i + 1, 1), destination), alerts.get(i));
+        }
+    }
+
+    private List<Alert> messages() throws Exception {
+        var messages = new ConcurrentLinkedQueue<Alert>();
+        run((destination, alert) -> {
+            messages.add(alert);
+            return Optional.empty();
+        });
+        return List.copyOf(messages);
+    }
+
+    @Test
+    void aProgramGetsEveryAlertUnderItsOwnIdWithoutDelay() throws Exception {
+        var ids = IntStream.range(0, 14).mapToObj(String::valueOf).toList();
+        put("snmp", ids.stream().map(DeliveryRunTest::ended).toList());
+
+        assertThat(messages()).extracting(Alert::id).isEqualTo(ids);
+    }
+
+    @Test
+    void aSummaryIsLabelledByWhatIsStillOpen() throws Exception {
+        put(
+                "mail",
+                List.of(
+                        begun("1", Severity.ERROR),
+                        ended("1"),
+                        ended("2"),
+                        ended("3"),
+                        ended("4"),
+                        begun("5", Severity.WARNING)));
+        assertThat(messages())
+                .singleElement()
+                .extracting(Alert::line)
+                .asString()
+                .startsWith("WARNING: 6 alerts");
+
+        put("mail", List.of(begun("1", Severity.ERROR), ended("1"), ended("2"), ended("3"), ended("4"), ended("5")));
+        assertThat(messages())
+                .singleElement()
+                .extracting(Alert::line)
+                .asString()
+                .startsWith("OK: 6 alerts");
+    }
+
+    @Test
+    void aBacklogSaysThatTheDestinationWasUnreachable() throws Exception {
+        put("mail", IntStream.range(0, 7).mapToObj(i -> ended("" + i)).toList());
+        outbox.save("mail", Attempts.NONE.failed("connection refused", now.get() - 360_000));
+
+        assertThat(messages())
+                .extracting(Alert::line)
+                .containsExactly("OK: 7 alerts: they have waited because this destination was unreachable");
+    }
+
+    @Test
+    void summariesLeaveOutNoBeginning() throws Exception {
+        put(
+                "mail",
+                IntStream.range(0, 70)
+                        .mapToObj(i -> begun("" + i, Severity.ERROR))
+                        .toList());
+
+        assertThat(messages()).hasSize(2).flatMap(Alert::alerts).hasSize(70);
+    }
+
+    @Test
+    void theEndOfWhatHadABeginningIsNeverGivenUp() throws Exception {
+        put("mail", List.of(ended("1").partOf("1", 1)));
+        outbox.save(
+                "mail", Attempts.NONE.failed("refused", 1).failed("refused", 2).failed("refused", 3));
+        run((destination, alert) -> Optional.of(new Delivery.Failure("unknown host")));
+
+        assertThat(outbox.attempts("mail").failures()).isEqualTo(4);
+        assertThat(outbox.list(Box.WAITING)).hasSize(1);
+    }
+
+    @Test
+    void aMessageThatIsAlwaysRefusedDoesNotHoldUpOtherSubjects() throws Exception {
+        put("snmp", List.of(ended("1"), begun("2", Severity.ERROR)));
+        var backlog = new Backlog(outbox, destinations.getLast());
+        var tried = new ArrayList<String>();
+        for (var i = 0; i < 4; i++) {
+            var batch = backlog.next(now.get()).orElseThrow();
+            tried.add(batch.message().id());
+            backlog.attempted(batch, before -> before.failed("it answers 400", now.get()), now.get());
+        }
+
+        assertThat(tried).containsExactly("1", "1", "1", "2");
     }
 }

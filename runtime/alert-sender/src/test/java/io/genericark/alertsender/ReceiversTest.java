@@ -1,13 +1,14 @@
 package io.genericark.alertsender;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
 import io.genericark.alert.AlertsFile;
 import io.genericark.alert.Destination;
 import io.genericark.aws.calls.AwsClients;
-import io.genericark.core.Severity;
+import io.genericark.core.Diagnostic;
 import io.genericark.messages.Language;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,6 +44,7 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,24 +54,17 @@ class ReceiversTest {
             "[prod] OK: web failed over from node-a to node-b in 2.1 s: node-a is lost. Next: ark history 4713";
     private static final Alert MOVED = alert("web failed over from node-a to node-b in 2.1 s");
 
+    private static final Alert DOWN = Alert.begun(
+                    "4713", AlertKind.FAILOVER, "web", Diagnostic.error("web is down", "", ""), 1)
+            .from("prod", "node-b");
+
     @TempDir
     private Path directory = Path.of("");
 
     private static Alert alert(String what) {
-        return new Alert(
-                "4713",
-                AlertKind.FAILOVER,
-                Alert.State.ENDED,
-                Severity.WARNING,
-                "prod",
-                "node-b",
-                "web",
-                what,
-                "node-a is lost",
-                "ark history 4713",
-                1_766_600_000_000L,
-                1_766_600_002_100L,
-                List.of());
+        var text = Diagnostic.warning(what, "node-a is lost", "ark history 4713");
+        return Alert.ended("4713", AlertKind.FAILOVER, "web", text, 1_766_600_000_000L, 1_766_600_002_100L)
+                .from("prod", "node-b");
     }
 
     private Destination destination(String settings) throws Exception {
@@ -347,6 +342,121 @@ class ReceiversTest {
                             new org.snmp4j.mp.StatusInformation());
         } catch (org.snmp4j.MessageException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void theReasonThatIsKeptHasNothingOfAnAnswer() throws Exception {
+        try (var server = new HttpSink(404, "Cannot POST /hooks/token-0815?key=4711-abcd as b2xkLXRva2Vu")) {
+            var url = server.url() + "hooks/token-0815?key=4711-abcd";
+            secret("chat", url);
+            secret("header", "Bearer b2xkLXRva2Vu");
+            for (var written : List.of(url, "secret:chat")) {
+                var settings =
+                        "type = webhook, url = \"" + written + "\", headers { Authorization = \"secret:header\" }";
+                assertThat(new Delivery(directory, 20_000).attempt(destination(settings), MOVED))
+                        .map(Delivery.Failure::reason)
+                        .contains("it answers 404");
+                assertThat(send(settings, MOVED)).contains("it answers 404 Cannot POST /hooks/***?key=*** as ***");
+            }
+        }
+        var command = destination("type = command, command = [sh, -c, \"echo bad token-0815; exit 3\"]");
+        assertThat(new Delivery(directory, 20_000).attempt(command, MOVED))
+                .map(Delivery.Failure::reason)
+                .contains("sh ended with 3");
+    }
+
+    private JsonNode posted(String format, String what) throws Exception {
+        try (var server = new HttpSink(200, "ok")) {
+            assertThat(send("type = webhook, format = " + format + ", url = \"" + server.url() + "\"", alert(what)))
+                    .isEmpty();
+            return JsonMapper.shared().readTree(server.requests.getFirst().body());
+        }
+    }
+
+    @Test
+    void slackGetsItsControlCharactersEscaped() throws Exception {
+        var message = posted("slack", "in <module> <!channel> a&b");
+
+        assertThat(message.get("text").asString()).contains("in &lt;module&gt; &lt;!channel&gt; a&amp;b");
+        assertThat(message.get("mrkdwn").asBoolean()).isFalse();
+    }
+
+    @Test
+    void otherChatsGetNoMentionLinkOrControlCharacter() throws Exception {
+        var what =
+                "<!channel> <users/all> @here <https://a.example|b> [c](https://d.example) \u009b2J \u202e ops@here.example <module>";
+
+        assertThat(posted("text", what).get("text").asString())
+                .doesNotContain("<!", "<users", " @here", "<https", "](", "\u009b", "\u202e")
+                .contains("ops@here.example <module>");
+        assertThat(posted("teams", what)
+                        .at("/attachments/0/content/body/0/text")
+                        .asString())
+                .doesNotContain("](");
+    }
+
+    private List<JsonNode> paged(Alert... alerts) throws Exception {
+        secret("pagerduty", "0123456789abcdef0123456789abcdef\n");
+        try (var server = new HttpSink(202, "{}")) {
+            for (var alert : alerts) {
+                assertThat(send(
+                                "type = webhook, format = pagerduty, routing-key = \"secret:pagerduty\", url = \""
+                                        + server.url() + "\"",
+                                alert))
+                        .isEmpty();
+            }
+            return server.requests.stream()
+                    .map(request -> JsonMapper.shared().readTree(request.body()))
+                    .toList();
+        }
+    }
+
+    @Test
+    void pagerDutyIsTriggeredAndResolvedByAShortFailover() throws Exception {
+        var events = paged(alert("x".repeat(2_000)));
+
+        assertThat(events)
+                .extracting(event -> event.get("event_action").asString())
+                .containsExactly("trigger", "resolve");
+        assertThat(events).allSatisfy(event -> {
+            assertThat(event.get("routing_key").asString()).isEqualTo("0123456789abcdef0123456789abcdef");
+            assertThat(event.get("dedup_key").asString()).isEqualTo("prod/4713");
+        });
+        var payload = events.getFirst().get("payload");
+        assertThat(payload.get("summary").asString())
+                .startsWith("[prod] OK: xxx")
+                .hasSize(1_024);
+        assertThat(payload.get("severity").asString()).isEqualTo("warning");
+        assertThat(payload.get("source").asString()).isEqualTo("prod");
+        assertThat(payload.get("timestamp").asString()).isEqualTo("2025-12-24T18:13:20Z");
+    }
+
+    @Test
+    void pagerDutyIsTriggeredByABeginningAndOnlyResolvedByItsEnd() throws Exception {
+        assertThat(paged(DOWN, MOVED.afterBeginning()))
+                .extracting(event -> event.get("event_action").asString() + " "
+                        + event.get("dedup_key").asString())
+                .containsExactly("trigger prod/4713", "resolve prod/4713");
+        assertThatThrownBy(() -> destination("type = webhook, format = pagerduty, url = x"))
+                .hasMessageContaining("a destination has no routing-key");
+    }
+
+    @Test
+    void aSecondBeginningIsNoDuplicateOfTheFirst() throws Exception {
+        try (var hook = new HttpSink(204, "");
+                var server = new SmtpSink()) {
+            for (var alert : List.of(DOWN, DOWN.partOf("4713", 1))) {
+                assertThat(send("type = webhook, url = \"" + hook.url() + "\"", alert))
+                        .isEmpty();
+                assertThat(send("type = mail, to = x, server = \"" + server.address() + "\"", alert))
+                        .isEmpty();
+            }
+            assertThat(hook.requests)
+                    .extracting(request -> request.headers().getFirst("Idempotency-Key"))
+                    .containsExactly("4713-begun", "4713-begun-1");
+            assertThat(server.mails.getLast())
+                    .contains("Message-ID: <4713.begun-1.1@prod.ark>", "References: <4713.begun.1@prod.ark>");
         }
     }
 }

@@ -5,7 +5,13 @@ import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.messages.Language;
 import io.genericark.messages.MessageCatalogue;
+import io.genericark.text.Printable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One message to people: something has begun, or it is over.
@@ -17,6 +23,8 @@ import java.util.List;
  * @param atMillis when the incident began
  * @param endMillis when it ended; 0 while it goes on
  * @param alerts those that a summary stands for
+ * @param sequence how many beginnings of the incident came before this message; one is repeated when the incident gets worse
+ * @param announced whether this destination has got the beginning of what ends
  */
 public record Alert(
         String id,
@@ -31,8 +39,12 @@ public record Alert(
         String next,
         long atMillis,
         long endMillis,
-        List<Alert> alerts) {
-    private static final int MOST_LISTED = 50;
+        List<Alert> alerts,
+        Outcome outcome,
+        int sequence,
+        boolean announced) {
+    /** A summary lists so many alerts at most. */
+    static final int MOST_LISTED = 50;
 
     /** Whether the incident goes on. */
     public enum State {
@@ -40,8 +52,26 @@ public record Alert(
         ENDED
     }
 
+    /** How an incident has ended. */
+    public enum Outcome {
+        /** It goes on, or the message is about no incident. */
+        NONE,
+        /** What had failed works again. */
+        RECOVERED,
+        /** It needs no more attention, although nothing was repaired: an operator has stopped the service, for example. */
+        CLOSED
+    }
+
+    /** The outboxes of earlier versions have no outcome. */
     public Alert {
         alerts = List.copyOf(alerts);
+        outcome = Objects.requireNonNullElse(outcome, usualOutcome(kind, state, severity));
+    }
+
+    private static Outcome usualOutcome(AlertKind kind, State state, Severity severity) {
+        return state == State.ENDED && severity != Severity.INFO && kind != AlertKind.REQUEST
+                ? Outcome.RECOVERED
+                : Outcome.NONE;
     }
 
     public static Alert begun(String id, AlertKind kind, String subject, Diagnostic text, long atMillis) {
@@ -68,7 +98,10 @@ public record Alert(
                 text.next(),
                 atMillis,
                 endMillis,
-                List.of());
+                List.of(),
+                usualOutcome(kind, state, text.severity()),
+                0,
+                false);
     }
 
     /** To try a destination. */
@@ -82,26 +115,88 @@ public record Alert(
                 .from(cluster, node);
     }
 
-    /** One message for many, with the worst severity among them and the text of the newest. */
+    /** One message for many that came too fast. */
     public static Alert summary(List<Alert> alerts) {
+        return summary(
+                alerts,
+                new Diagnostic(
+                        worstOpen(alerts),
+                        alerts.size() + " alerts",
+                        "they came too fast for a message each",
+                        "ark history"));
+    }
+
+    /** One message for many that could not be delivered earlier. */
+    static Alert backlog(List<Alert> alerts) {
+        return summary(
+                alerts,
+                new Diagnostic(
+                        worstOpen(alerts),
+                        alerts.size() + " alerts",
+                        "they have waited because this destination was unreachable",
+                        "ark history"));
+    }
+
+    /** Its label says how things stand after the last of them. */
+    private static Alert summary(List<Alert> alerts, Diagnostic text) {
         var last = alerts.getLast();
-        var worst =
-                alerts.stream().map(Alert::severity).max(Severity::compareTo).orElse(last.severity);
-        var open = alerts.stream().anyMatch(alert -> alert.state == State.BEGUN);
+        var isOpen = open(alerts).findAny().isPresent();
+        var outcomes = alerts.stream().map(Alert::outcome).toList();
+        var isRecovered = !isOpen && outcomes.contains(Outcome.RECOVERED) && !outcomes.contains(Outcome.CLOSED);
         return new Alert(
                 last.id + "-summary",
                 AlertKind.SUMMARY,
-                open ? State.BEGUN : State.ENDED,
-                worst,
+                isOpen ? State.BEGUN : State.ENDED,
+                text.severity(),
                 last.cluster,
                 last.node,
                 last.cluster,
-                alerts.size() + " alerts",
-                "they came too fast for a message each",
-                "ark history",
+                text.what(),
+                text.why(),
+                text.next(),
                 alerts.getFirst().atMillis,
-                open ? 0 : last.endMillis,
-                alerts.subList(Math.max(0, alerts.size() - MOST_LISTED), alerts.size()));
+                isOpen ? 0 : last.endMillis,
+                listed(alerts),
+                isRecovered ? Outcome.RECOVERED : Outcome.NONE,
+                last.sequence + last.state.ordinal(),
+                false);
+    }
+
+    private static Stream<Alert> open(List<Alert> alerts) {
+        var ended = alerts.stream()
+                .filter(each -> each.state == State.ENDED)
+                .map(Alert::id)
+                .collect(Collectors.toSet());
+        return alerts.stream().filter(each -> !ended.contains(each.id));
+    }
+
+    private static Severity worstOpen(List<Alert> alerts) {
+        return open(alerts).map(Alert::severity).max(Severity::compareTo).orElse(Severity.INFO);
+    }
+
+    /** Leaves out the oldest of those that have no counterpart. */
+    private static List<Alert> listed(List<Alert> alerts) {
+        var listed = new ArrayList<Alert>();
+        var excess = alerts.size() - MOST_LISTED;
+        for (var alert : alerts) {
+            if (excess > 0 && !alert.hasCounterpart()) {
+                excess--;
+            } else {
+                listed.add(alert);
+            }
+        }
+        return listed;
+    }
+
+    /** Whether it is a beginning, or the end of an incident that had one. */
+    boolean hasCounterpart() {
+        return state == State.BEGUN || sequence > 0;
+    }
+
+    /** The same for a repeated delivery, and different for each message of an incident. */
+    public String messageKey() {
+        var key = id + "-" + state.name().toLowerCase(Locale.ROOT);
+        return state == State.BEGUN && sequence > 0 ? key + "-" + sequence : key;
     }
 
     public Alert from(String sendingCluster, String sendingNode) {
@@ -118,7 +213,49 @@ public record Alert(
                 next,
                 atMillis,
                 endMillis,
-                alerts);
+                alerts,
+                outcome,
+                sequence,
+                announced);
+    }
+
+    /** As a message of this incident, after so many beginnings. */
+    public Alert partOf(String incident, int beginnings) {
+        return with(incident, kind, outcome, beginnings, announced);
+    }
+
+    /** Of the kind under which a destination knows the incident. */
+    public Alert as(AlertKind known) {
+        return with(id, known, outcome, sequence, announced);
+    }
+
+    public Alert with(Outcome result) {
+        return with(id, kind, result, sequence, announced);
+    }
+
+    /** For a destination that has got the beginning. */
+    public Alert afterBeginning() {
+        return with(id, kind, outcome, sequence, true);
+    }
+
+    private Alert with(String newId, AlertKind newKind, Outcome newOutcome, int newSequence, boolean newAnnounced) {
+        return new Alert(
+                newId,
+                newKind,
+                state,
+                severity,
+                cluster,
+                node,
+                subject,
+                what,
+                why,
+                next,
+                atMillis,
+                endMillis,
+                alerts,
+                newOutcome,
+                newSequence,
+                newAnnounced);
     }
 
     /** Its number in the message catalogue; empty if it has none. */
@@ -173,12 +310,15 @@ public record Alert(
         if (kind == AlertKind.TEST) {
             return "TEST";
         }
-        var isSolved = state == State.ENDED && severity != Severity.INFO && kind != AlertKind.REQUEST;
-        return isSolved ? "OK" : severity.name();
+        return switch (outcome) {
+            case RECOVERED -> "OK";
+            case CLOSED -> Severity.INFO.name();
+            case NONE -> severity.name();
+        };
     }
 
-    /** Names and reasons come from users and programs: a line break in them must not begin another line. */
+    /** Names and reasons come from users and programs: they must not begin another line, or control a terminal. */
     public static String oneLine(String text) {
-        return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ").strip();
+        return Printable.of(text).strip();
     }
 }

@@ -37,6 +37,16 @@ public record Attempts(int failures, String reason, long failingSinceMillis, lon
         return new Attempts(0, why, 0, 0, succeeded(now).sentMillis);
     }
 
+    /** Forgets all successes but the last, so that it is never {@link #isBusy}. */
+    Attempts unthrottled() {
+        return new Attempts(
+                failures,
+                reason,
+                failingSinceMillis,
+                nextMillis,
+                sentMillis.subList(Math.max(0, sentMillis.size() - 1), sentMillis.size()));
+    }
+
     public boolean wasPartial() {
         return failures == 0 && !reason.isEmpty();
     }

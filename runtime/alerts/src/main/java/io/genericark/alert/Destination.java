@@ -40,9 +40,18 @@ public record Destination(
         kinds = Set.copyOf(kinds);
     }
 
-    /** It need not be told that it could not be reached. */
-    public boolean wants(Alert alert) {
-        return alert.severity().compareTo(severity) >= 0 && (kinds.isEmpty() || kinds.contains(alert.kind()));
+    public boolean wants(AlertKind kind, Severity level) {
+        return level.compareTo(severity) >= 0 && (kinds.isEmpty() || kinds.contains(kind));
+    }
+
+    /** People get summaries instead of a flood. A program pairs beginnings and ends by their ids, so it gets every alert. */
+    boolean isForPeople() {
+        return switch (type) {
+            case MAIL -> true;
+            case WEBHOOK ->
+                WebhookFormat.of(settings).filter(WebhookFormat::isForPeople).isPresent();
+            case COMMAND, SNS, SNMP -> false;
+        };
     }
 
     public boolean isTested() {

@@ -33,8 +33,10 @@ final class DestinationReader {
             ConfigFactory.parseResources(DestinationReader.class, "/io/genericark/alert/destinations.conf");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
     private static final int MOST = 16;
+    private static final String ROUTING_KEY = "routing-key";
     private static final Duration SHORTEST_TEST_INTERVAL = Duration.ofMinutes(1);
-    private static final Set<String> SECRET = Set.of("password", "auth-password", "privacy-password", "signing-key");
+    private static final Set<String> SECRET =
+            Set.of("password", "auth-password", "privacy-password", "signing-key", ROUTING_KEY);
 
     private final FurtherFile file;
     private final List<Destination> found = new ArrayList<>();
@@ -93,6 +95,14 @@ final class DestinationReader {
                     "it is of type " + type.word(),
                     "set " + type.address());
         }
+        var complete = ConfigValueFactory.fromMap(settings).withFallback(ofType).toConfig();
+        if (type == DestinationType.WEBHOOK && isPagerDuty(written) && !written.containsKey(ROUTING_KEY)) {
+            file.error(
+                    written.origin(),
+                    "a destination has no " + ROUTING_KEY,
+                    "its format is pagerduty",
+                    "set " + ROUTING_KEY);
+        }
         found.add(new Destination(
                 name(written, type),
                 type,
@@ -102,7 +112,12 @@ final class DestinationReader {
                 testInterval(written),
                 choice(written, "language", Arrays.asList(Language.values()), Language::code)
                         .orElse(Language.ENGLISH),
-                ConfigValueFactory.fromMap(settings).withFallback(ofType).toConfig()));
+                complete));
+    }
+
+    private static boolean isPagerDuty(ConfigObject written) {
+        var format = written.get("format");
+        return format != null && WebhookFormat.PAGERDUTY.name().equalsIgnoreCase(String.valueOf(format.unwrapped()));
     }
 
     private static String word(Severity severity) {

@@ -22,7 +22,7 @@ public record NoticeId(long index, int code) implements Comparable<NoticeId> {
     }
 
     /** Reads what {@link #toString} has written; throws an {@link IllegalArgumentException} for everything else. */
-    static NoticeId parse(String text) {
+    public static NoticeId parse(String text) {
         var mark = text.indexOf('-');
         return new NoticeId(
                 Long.parseLong(text.substring(0, Math.max(0, mark))),

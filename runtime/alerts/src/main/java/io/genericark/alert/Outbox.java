@@ -19,6 +19,7 @@ import tools.jackson.core.JacksonException;
  * destinations.conf                 the valid settings
  * waiting/, sent/, failed/          a file for each alert and destination; only the last ones of the latter two are kept
  * attempts/DESTINATION.json         how it went lately
+ * progress, incidents.json          what the node keeps for its next start
  * </pre>
  *
  * Every change is one rename, so that neither side sees half a file. Blocks on the disk.

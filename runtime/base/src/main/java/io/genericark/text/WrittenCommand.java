@@ -58,11 +58,11 @@ public final class WrittenCommand {
     }
 
     private static boolean isEscaped(int c) {
-        return switch (Character.getType(c)) {
-            case Character.CONTROL, Character.SURROGATE, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
-                true;
-            default -> c == '\\' || c == '\'' || c == 0xFEFF;
-        };
+        return Printable.isObeyed(c)
+                || Character.getType(c) == Character.SURROGATE
+                || c == '\\'
+                || c == '\''
+                || c == 0xFEFF;
     }
 
     private static String escaped(String word) {

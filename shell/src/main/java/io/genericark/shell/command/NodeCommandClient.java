@@ -111,7 +111,6 @@ public final class NodeCommandClient {
     }
 
     private void tell(Message message) {
-        console.err().println(console.language().text(message));
-        console.err().flush();
+        console.tell(console.language().text(message));
     }
 }

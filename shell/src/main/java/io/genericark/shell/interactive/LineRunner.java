@@ -71,8 +71,7 @@ public final class LineRunner {
     }
 
     private void tell(String template, Object... values) {
-        console.err().println(Language.of(environment).text(template, values));
-        console.err().flush();
+        console.tell(Language.of(environment).text(template, values));
     }
 
     /** Runs one command, as {@link ScriptLines} returns it; an empty one does nothing. */

@@ -188,8 +188,7 @@ public final class Shell {
     }
 
     private void tell(Message message) {
-        console.err().println("ark: " + language.text(message));
-        console.err().flush();
+        console.tell("ark: " + language.text(message));
     }
 
     /** On a dumb terminal JLine leaves the cursor after {@code ^C}. */

@@ -18,12 +18,12 @@ public record AuditText(Page page, ZoneId zone) {
             var done = row.result().equals("DONE");
             table.row(
                     Document.time(row.atMillis(), zone),
-                    Printable.of(row.by()),
+                    row.by(),
                     row.node().isEmpty() ? "-" : row.node(),
                     Table.cell(
                             page.say(row.result().toLowerCase(Locale.ROOT).replace('_', ' ')),
                             done ? Tone.PLAIN : Tone.WARNING),
-                    Printable.of(what(row, done)));
+                    what(row, done));
         }
         return table.text(page);
     }

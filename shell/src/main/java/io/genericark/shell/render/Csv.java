@@ -1,5 +1,6 @@
 package io.genericark.shell.render;
 
+import io.genericark.text.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -7,6 +7,7 @@ import io.genericark.core.state.MembershipState;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.DataView;
+import io.genericark.text.Printable;
 import java.util.List;
 
 /** A table of copies, then what to do about each that is not current. */

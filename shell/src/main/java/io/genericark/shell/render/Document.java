@@ -1,6 +1,7 @@
 package io.genericark.shell.render;
 
 import io.genericark.shell.render.Paint.Tone;
+import io.genericark.text.Printable;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -39,12 +40,11 @@ record Document(String title, List<String> notes, List<Section> sections, Page p
     }
 
     String text() {
-        var text = new StringBuilder(page.painted(Tone.HEADING, Printable.of(title()), 0));
-        notes().forEach(note -> text.append(page.wrapped(Printable.of(note), 0)));
+        var text = new StringBuilder(page.painted(Tone.HEADING, title(), 0));
+        notes().forEach(note -> text.append(page.wrapped(note, 0)));
         for (var section : sections()) {
             var table = new Table(section.headings().toArray(String[]::new));
-            section.rows()
-                    .forEach(row -> table.row(row.stream().map(Printable::of).toList()));
+            section.rows().forEach(table::row);
             text.append('\n')
                     .append(page.painted(Tone.HEADING, section.title(), 0))
                     .append(section.rows().isEmpty() ? page.say("None.") + "\n" : table.text(page));

@@ -10,6 +10,7 @@ import io.genericark.core.machine.DrillChecks;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterState;
 import io.genericark.shell.view.DrillView;
+import io.genericark.text.Printable;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +49,7 @@ public final class DrillText {
         if (plan.isScheduled()) {
             lines.add(window(plan.atMillis(), plan.windowMillis()));
         }
-        return lines.stream()
-                .map(line -> page.wrapped(Printable.of(page.say(line)), 3))
-                .collect(Collectors.joining());
+        return lines.stream().map(line -> page.wrapped(page.say(line), 3)).collect(Collectors.joining());
     }
 
     private static Message action(DrillPlan plan, DrillCase kind, NodeId home) {

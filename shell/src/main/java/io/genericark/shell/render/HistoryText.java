@@ -30,8 +30,8 @@ public final class HistoryText {
                     Table.cell(row.id()),
                     Table.cell(time(row.atMillis())),
                     Table.cell(row.tookMillis() == 0 ? "" : seconds(row.tookMillis())),
-                    Table.cell(Printable.of(row.by())),
-                    Table.cell(Printable.of(page.say(row.text())), tone(row)));
+                    Table.cell(row.by()),
+                    Table.cell(page.say(row.text()), tone(row)));
         }
         var text =
                 new StringBuilder(history.operations().isEmpty() ? page.say("no operations") + "\n" : table.text(page));
@@ -41,11 +41,11 @@ public final class HistoryText {
 
     public String one(OperationView shown) {
         var row = shown.operation();
-        var text = new StringBuilder(page.painted(tone(row), row.id() + ": " + Printable.of(page.say(row.text())), 0));
+        var text = new StringBuilder(page.painted(tone(row), row.id() + ": " + page.say(row.text()), 0));
         var took = row.tookMillis() == 0
                 ? ""
                 : page.say(row.isOpen() ? ", goes on for {}" : ", took {}", seconds(row.tookMillis()));
-        var by = row.by().isEmpty() ? "" : page.say(", asked by {}", Printable.of(row.by()));
+        var by = row.by().isEmpty() ? "" : page.say(", asked by {}", row.by());
         text.append("  " + time(row.atMillis()) + took + by + "\n");
         for (var i = 0; i < shown.steps().size(); i++) {
             if (i == Steps.FIRST && shown.stepsLeftOut() > 0) {
@@ -67,7 +67,7 @@ public final class HistoryText {
                 + EventText.number(step.number())
                 + mark;
         var text = page.say(EventText.by(step.text(), step.by()));
-        return before + page.painted(EventText.tone(step.severity()), Printable.of(text), before.length());
+        return before + page.painted(EventText.tone(step.severity()), text, before.length());
     }
 
     private String gap(HistoryGap gap) {
@@ -83,8 +83,7 @@ public final class HistoryText {
                     ? Message.of("operations from {} may be missing here", from)
                     : Message.of("operations from {} until {} may be missing here", from, until);
         }
-        return note(Message.of(
-                "{}: {}. Next, on another node: ark history", missing, Message.unstructured(Printable.of(gap.why()))));
+        return note(Message.of("{}: {}. Next, on another node: ark history", missing, Message.unstructured(gap.why())));
     }
 
     private String note(Message text) {

@@ -28,9 +28,7 @@ public final class LogText {
                 .findFirst()
                 .map(first -> " (" + first + ")")
                 .orElse("");
-        return before
-                + page.painted(
-                        tone(line.level()), Printable.of(line.source() + ": " + line.text() + cause), before.length());
+        return before + page.painted(tone(line.level()), line.source() + ": " + line.text() + cause, before.length());
     }
 
     private static Tone tone(String level) {

@@ -3,11 +3,15 @@ package io.genericark.shell.render;
 import io.genericark.core.Message;
 import io.genericark.messages.Language;
 import io.genericark.shell.render.Paint.Tone;
+import io.genericark.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The width, style and language that text is written for. */
+/**
+ * The width, style and language that text is written for. The layout cleans what it is given: here, in {@link Table} and in {@link Paint}, no
+ * value can begin a line or control the terminal.
+ */
 public record Page(int width, Paint paint, Branches branches, Language language) {
     /** No line of Japanese begins with one of these. */
     private static final String CLOSING = "、。）」ーっゃゅょッャュョ";
@@ -82,7 +86,7 @@ public record Page(int width, Paint paint, Branches branches, Language language)
     static List<String> pieces(String text, int first, int others) {
         var room = Math.max(LEAST_TEXT, first);
         var pieces = new ArrayList<String>();
-        var rest = text;
+        var rest = Printable.of(text);
         for (var end = endOfLine(rest, room); end < rest.length(); end = endOfLine(rest, room)) {
             pieces.add(rest.substring(0, end).stripTrailing());
             rest = rest.substring(end).strip();

@@ -1,11 +1,22 @@
 package io.genericark.shell.render;
 
+import io.genericark.text.Printable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Colour, or none. Never the only signal: the text says the same without colour. */
 public enum Paint {
     NONE,
     ANSI;
 
     private static final String RESET = "\u001b[0m";
+
+    private static final Pattern CODES = Pattern.compile(
+            Stream.concat(Stream.of(RESET), Stream.of(Tone.values()).map(tone -> tone.code))
+                    .filter(code -> !code.isEmpty())
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining("|")));
 
     /** The meaning of a text, shown as a colour. */
     public enum Tone {
@@ -23,7 +34,21 @@ public enum Paint {
         }
     }
 
-    public String apply(Tone tone, String text) {
+    /** One value, without control characters of its own. */
+    public String apply(Tone tone, String value) {
+        var text = Printable.of(value);
         return this == NONE || tone == Tone.PLAIN || text.isBlank() ? text : tone.code + text + RESET;
+    }
+
+    /** Finished lines without any control character but these colours, whatever has been put into them. */
+    public String clean(String lines) {
+        if (this == NONE) {
+            return Printable.lines(lines);
+        }
+        var parts = CODES.splitWithDelimiters(lines, -1);
+        for (var i = 0; i < parts.length; i += 2) {
+            parts[i] = Printable.lines(parts[i]);
+        }
+        return String.join("", parts);
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.shell.render;
 
 import io.genericark.core.Message;
 import io.genericark.shell.view.RecoveryView;
+import io.genericark.text.Printable;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import io.genericark.core.Tag;
 import io.genericark.rehearsal.RehearsedResource;
 import io.genericark.shell.render.Paint.Tone;
 import io.genericark.shell.view.RehearsalView;
+import io.genericark.text.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +114,7 @@ public final class RehearsalText {
                 Message.unstructured(finding.problem().text()));
         var next = finding.problem().next();
         return page.paint().apply(finding.tone(), finding.tone() == Tone.QUIET ? "-" : "!") + " "
-                + page.painted(Tone.PLAIN, Printable.of(text), 2)
+                + page.painted(Tone.PLAIN, text, 2)
                 + (next.isEmpty() ? "" : "  " + Printable.of(page.say("Next: {}", Message.unstructured(next))) + "\n");
     }
 }

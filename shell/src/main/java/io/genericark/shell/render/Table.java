@@ -1,6 +1,7 @@
 package io.genericark.shell.render;
 
 import io.genericark.shell.render.Paint.Tone;
+import io.genericark.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +13,11 @@ public final class Table {
     private static final int LEAST_LAST = 24;
 
     /** A text and what it means. */
-    public record Cell(String text, Tone tone) {}
+    public record Cell(String text, Tone tone) {
+        public Cell {
+            text = Printable.of(text);
+        }
+    }
 
     private final List<List<Cell>> rows = new ArrayList<>();
     private int widestAligned = Integer.MAX_VALUE;

@@ -2,6 +2,7 @@ package io.genericark.shell.session;
 
 import io.genericark.messages.Language;
 import io.genericark.shell.render.Page;
+import io.genericark.text.Printable;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,6 +51,20 @@ public record Console(
         return pages.get().in(language);
     }
 
+    /** Writes text for people to {@code out}. It may begin with {@link Page#clear}. */
+    public void show(String lines) {
+        var page = pages.get();
+        var clear = lines.startsWith(page.clear()) ? page.clear() : "";
+        out.print(clear + page.paint().clean(lines.substring(clear.length())));
+        out.flush();
+    }
+
+    /** Writes a line for people to {@code err}. */
+    public void tell(String line) {
+        err.println(pages.get().paint().clean(line));
+        err.flush();
+    }
+
     /** True if there is somebody to ask. */
     public boolean canAsk() {
         return !person.equals(Person.NOBODY);
@@ -60,7 +75,8 @@ public record Console(
         if (!canAsk()) {
             throw Exit.USAGE.failure("this needs confirmation, and there is no terminal to ask on; pass --yes");
         }
-        var answer = person.ask(language.text(question) + " [y/N] ").orElse("");
+        var answer =
+                person.ask(Printable.lines(language.text(question)) + " [y/N] ").orElse("");
         return answer.strip().equalsIgnoreCase("y") || answer.strip().equalsIgnoreCase("yes");
     }
 }

@@ -1,6 +1,7 @@
 package io.genericark.node.alert;
 
 import io.genericark.alert.Alert;
+import io.genericark.alert.AlertKind;
 import io.genericark.alert.Attempts;
 import io.genericark.alert.DeliveryProgress;
 import io.genericark.alert.Destination;
@@ -20,17 +21,20 @@ import io.genericark.core.state.MembershipState;
 import io.genericark.heartbeat.Datagram;
 import io.genericark.heartbeat.PeerNews;
 import io.genericark.node.alert.AlertQueue.Sender;
+import io.genericark.node.alert.NodeWatch.Observation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,6 +50,11 @@ public final class AlertMonitor {
 
     private static final int FAILURES_TOLERATED = 3;
 
+    /** Below this format level, a node may run a version that cannot read progress with incidents. */
+    private static final int INCIDENTS_SHARED_LEVEL = 8;
+
+    private static final int MOST_SHARED = 16;
+
     private final Self self;
     private final PeerNews news;
     private final Sending sending;
@@ -58,6 +67,8 @@ public final class AlertMonitor {
     private final AlertQueue ofNode;
     private final TestMessages tests;
     private final ProgressFile progress;
+    private final IncidentFile incidentFile;
+    private boolean isRestored;
     private final Map<String, Long> firstSeen = new HashMap<>();
     private List<Destination> written = List.of();
     private Stage stage = Stage.NEW;
@@ -115,6 +126,7 @@ public final class AlertMonitor {
         ofNode = new AlertQueue(outbox, Origin.NODE, this::signed);
         tests = new TestMessages(self, outbox);
         progress = new ProgressFile(self.directory());
+        incidentFile = new IncidentFile(self.directory());
         settings.poll(0);
     }
 
@@ -128,7 +140,15 @@ public final class AlertMonitor {
     }
 
     public void apply(AppliedCommand applied, long now) {
+        restore(now);
         incidents.apply(applied, now);
+    }
+
+    private void restore(long now) {
+        if (!isRestored) {
+            isRestored = true;
+            incidents.restore(incidentFile.read(), now);
+        }
     }
 
     /** Problems of this machine with alerts. Any thread. */
@@ -154,6 +174,8 @@ public final class AlertMonitor {
             written = settings.destinations();
         }
         if (stage == Stage.NEW) {
+            restore(moment.now());
+            takeBackOutbox();
             continueFormerRun(quorum);
             continueFormerRun(reboot);
             stage = Stage.ALONE;
@@ -171,8 +193,11 @@ public final class AlertMonitor {
     }
 
     private void node(Moment moment, Sender sender) throws IOException {
-        quorum.poll(moment.obstacle(), moment.wallMillis(), moment.now());
-        reboot.poll(moment.reboot(), moment.wallMillis(), moment.now());
+        var ofReboot = moment.reboot().isEmpty()
+                ? new Observation.Absent(Alert.Outcome.RECOVERED)
+                : new Observation.Present(moment.reboot());
+        quorum.poll(ofQuorum(moment), settings.destinations(), moment.wallMillis(), moment.now());
+        reboot.poll(ofReboot, settings.destinations(), moment.wallMillis(), moment.now());
         var notices = Stream.concat(quorum.notices().stream(), reboot.notices().stream())
                 .toList();
         ofNode.tick(settings.destinations(), notices, name -> DeliveryProgress.upTo(0), 0, moment.now(), sender);
@@ -182,26 +207,63 @@ public final class AlertMonitor {
         toldReboot = reboot.isTold(delivered) ? moment.reboot() : "";
     }
 
+    /** A node that starts or stops knows of no obstacle, but has no quorum either. */
+    private Observation ofQuorum(Moment moment) {
+        if (!moment.obstacle().isEmpty()) {
+            return new Observation.Present(moment.obstacle());
+        }
+        if (moment.standing() == Standing.WITH_QUORUM) {
+            return new Observation.Absent(Alert.Outcome.RECOVERED);
+        }
+        var isRemoved = moment.state().isFormed() && !moment.state().nodes().containsKey(self.node());
+        return isRemoved ? new Observation.Absent(Alert.Outcome.CLOSED) : new Observation.Unknown();
+    }
+
     /** The hellos to others name it. */
     private boolean isLogKnown(ClusterState state) {
         return state.nodes().size() == 1 || !news.log().equals(Datagram.Hello.NONE);
     }
 
-    /** Before the last restart, this node may have told a beginning without its end. */
-    private void continueFormerRun(NodeWatch watch) throws IOException {
-        var entries = new ArrayList<Map.Entry<OutboxEntry, Alert>>();
-        for (var box : List.of(Box.SENT, Box.WAITING)) {
+    private record Stored(OutboxEntry entry, Alert alert) {}
+
+    private List<Stored> stored(Origin origin, Box... boxes) throws IOException {
+        var stored = new ArrayList<Stored>();
+        for (var box : boxes) {
             for (var entry : outbox.list(box)) {
-                if (entry.origin() == Origin.NODE) {
-                    outbox.read(entry, box).ifPresent(alert -> entries.add(Map.entry(entry, alert)));
+                if (entry.origin() == origin) {
+                    outbox.read(entry, box).ifPresent(alert -> stored.add(new Stored(entry, alert)));
                 }
             }
         }
-        entries.stream()
-                .filter(each -> each.getValue().kind() == watch.kind())
-                .max(Comparator.comparing(each -> each.getKey().notice()))
-                .filter(last -> last.getValue().state() == Alert.State.BEGUN)
-                .ifPresent(last -> watch.resume(last.getKey().notice(), last.getValue()));
+        return stored;
+    }
+
+    /** Those that have got the same notice, or are about to. */
+    private static Map<String, AlertKind> receivers(Stored one, List<Stored> all) {
+        return all.stream()
+                .filter(each -> each.entry().notice().equals(one.entry().notice()))
+                .collect(Collectors.toMap(
+                        each -> each.entry().destination(), each -> each.alert().kind(), (first, _) -> first));
+    }
+
+    /** What the former run left for the cluster must not be sent before this node knows what others have sent since. */
+    private void takeBackOutbox() throws IOException {
+        var waiting = stored(Origin.CLUSTER, Box.WAITING);
+        waiting.stream()
+                .filter(each -> each.alert().state() == Alert.State.ENDED)
+                .forEach(each -> incidents.keep(each.entry().notice(), each.alert(), receivers(each, waiting)));
+        incidentFile.write(incidents.saved());
+        ofCluster.withdrawAll();
+    }
+
+    /** Before the last restart, this node may have told a beginning without its end. */
+    private void continueFormerRun(NodeWatch watch) throws IOException {
+        var stored = stored(Origin.NODE, Box.SENT, Box.FAILED, Box.WAITING);
+        stored.stream()
+                .filter(each -> each.alert().kind() == watch.kind())
+                .max(Comparator.comparing(each -> each.entry().notice()))
+                .filter(last -> last.alert().state() == Alert.State.BEGUN)
+                .ifPresent(last -> watch.resume(last.entry().notice(), last.alert(), receivers(last, stored)));
     }
 
     private void cluster(Moment moment, Sender sender) throws IOException {
@@ -210,16 +272,32 @@ public final class AlertMonitor {
             stage = Stage.JOINED;
             joinedMillis = moment.now();
             ofCluster.learn(progress.read(news.log()));
+            if (!incidentFile.bindTo(news.log())) {
+                incidents.changeLog(state, moment.wallMillis(), moment.now());
+                var before = incidents.index() - 1; // so that what has just ended is sent
+                settings.destinations().forEach(each -> firstSeen.put(each.name(), before));
+            }
         }
-        if (incidents.index() == 0) {
+        if (!incidents.hasBegun()) {
             incidents.resume(state, moment.wallMillis(), moment.now());
         }
         settings.destinations().forEach(each -> firstSeen.putIfAbsent(each.name(), incidents.index()));
-        peers().values().forEach(peer -> ofCluster.learn(peer.delivered()));
-        if (moment.standing() == Standing.WITH_QUORUM && isSender(state, moment.now())) {
+        var peers = peers().values();
+        peers.forEach(peer -> ofCluster.learn(peer.delivered()));
+        incidents.learn(peers.stream()
+                .map(peer -> SharedIncident.parse(peer.incidents()))
+                .toList());
+        var sends = moment.standing() == Standing.WITH_QUORUM && isSender(state, moment.now());
+        if (sends && moment.now() - joinedMillis >= PEERS_KNOWN_MILLIS) {
+            incidents.confirm();
+        }
+        incidents.tell(settings.destinations(), moment.now());
+        var notices = incidents.notices(moment.now());
+        incidentFile.write(incidents.saved()); // first: what is sent must be known after a crash
+        if (sends) {
             ofCluster.tick(
                     settings.destinations(),
-                    incidents.notices(moment.now()),
+                    notices,
                     name -> incidents.before(firstSeen.getOrDefault(name, incidents.index())),
                     incidents.index(),
                     moment.now(),
@@ -228,9 +306,25 @@ public final class AlertMonitor {
             ofCluster.leaveToOthers(sender);
         }
         incidents.forget(notice -> ofCluster.isDone(notice, settings.destinations()));
-        news.tell(new SharedProgress(SharedProgress.checksum(settings.destinations()), ofCluster.delivered())
+        news.tell(new SharedProgress(
+                        SharedProgress.checksum(settings.destinations()),
+                        ofCluster.delivered(),
+                        sharedIncidents(moment))
                 .text(PeerNews.MAX_BYTES));
         progress.write(news.log(), ofCluster.delivered());
+    }
+
+    /** In another order each time, because only the first ones fit into a heartbeat. */
+    private List<String> sharedIncidents(Moment moment) {
+        if (moment.state().formatLevel() < INCIDENTS_SHARED_LEVEL) {
+            return List.of();
+        }
+        var shared = new ArrayList<>(incidents.shared());
+        Collections.shuffle(shared, new SplittableRandom(moment.now()));
+        return shared.stream()
+                .limit(MOST_SHARED)
+                .map(each -> each.word(settings.destinations()))
+                .toList();
     }
 
     /** What other nodes tell, or told last. */

@@ -83,7 +83,7 @@ final class AlertQueue {
         var ended = new HashSet<NoticeId>();
         notices.forEach(notice -> {
             if (notice.ends() != null) {
-                ended.add(notice.ends());
+                ended.add(notice.ends().id());
             }
         });
         for (var destination : destinations) {
@@ -92,8 +92,12 @@ final class AlertQueue {
             var oldest = index + 1;
             for (var notice : notices) {
                 known = known.includes(notice.id()) ? known : turn.take(notice, known);
-                if (!known.includes(notice.id())) {
-                    oldest = Math.min(oldest, notice.id().index());
+                var beginning =
+                        notice.ends() == null ? notice.id() : notice.ends().id();
+                if (known.includes(notice.id())) {
+                    known = known.with(beginning); // only now, so that a successor knows whether it has arrived
+                } else {
+                    oldest = Math.min(oldest, (known.includes(beginning) ? notice.id() : beginning).index());
                 }
             }
             delivered.put(destination.name(), known.and(DeliveryProgress.upTo(oldest - 1)));
@@ -108,8 +112,13 @@ final class AlertQueue {
         note(Box.SENT);
         note(Box.FAILED);
         if (sender == Sender.ENDED) {
-            withdraw(entry -> true);
+            withdrawAll();
         }
+    }
+
+    /** What waits is derived again when this node is the sender; meanwhile another one may have ended it. */
+    void withdrawAll() throws IOException {
+        withdraw(entry -> true);
     }
 
     private void note(Box box) throws IOException {
@@ -153,41 +162,28 @@ final class AlertQueue {
 
         /** What the destination has got after this; the notice is in it unless it has to wait. */
         DeliveryProgress take(Notice notice, DeliveryProgress known) throws IOException {
-            if (!notice.isFor(destination)) {
-                return known.with(notice.id());
-            }
             if (ended.contains(notice.id()) || notice.dueMillis() > now) {
                 return known; // a beginning that is over waits for its end
             }
+            var kind = notice.audience().kindFor(destination);
+            if (kind.isEmpty()) {
+                return known.with(notice.id());
+            }
+            var alert = notice.alert().as(kind.get());
             var beginning = notice.ends();
-            if (beginning == null || known.includes(beginning)) {
-                put(notice);
-                return known;
+            if (beginning != null && known.includes(beginning.id())) {
+                alert = beginning.audience().kindFor(destination).isPresent() ? alert.afterBeginning() : alert;
+            } else if (beginning != null && sender == Sender.ENDED && waiting.contains(entry(beginning.id()))) {
+                outbox.withdraw(entry(beginning.id()));
             }
-            var entry = entry(beginning);
-            if (waiting.contains(entry)) {
-                if (sender == Sender.RUNNING) {
-                    return known;
-                }
-                outbox.withdraw(entry);
+            if (!waiting.contains(entry(notice.id()))) {
+                outbox.put(entry(notice.id()), signature.apply(alert));
             }
-            var without = known.with(beginning);
-            if (notice.receivers() == Notice.For.THOSE_WHO_KNOW) {
-                return without.with(notice.id());
-            }
-            put(notice);
-            return without;
+            return known;
         }
 
         private OutboxEntry entry(NoticeId notice) {
             return new OutboxEntry(origin, notice, destination.name());
-        }
-
-        private void put(Notice notice) throws IOException {
-            var entry = entry(notice.id());
-            if (!waiting.contains(entry)) {
-                outbox.put(entry, signature.apply(notice.alert()));
-            }
         }
     }
 }

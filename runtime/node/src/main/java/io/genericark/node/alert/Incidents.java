@@ -1,21 +1,21 @@
 package io.genericark.node.alert;
 
 import io.genericark.alert.Alert;
+import io.genericark.alert.AlertKind;
 import io.genericark.alert.DeliveryProgress;
+import io.genericark.alert.Destination;
 import io.genericark.alert.NoticeId;
-import io.genericark.core.Severity;
 import io.genericark.core.history.AppliedCommand;
 import io.genericark.core.history.HistoryMachine;
 import io.genericark.core.history.OpenOperations;
 import io.genericark.core.history.Operation;
-import io.genericark.core.history.OperationId;
-import io.genericark.core.history.OperationKind;
-import io.genericark.core.history.OperationResult;
 import io.genericark.core.state.ClusterState;
+import io.genericark.node.alert.Incident.Certainty;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -24,12 +24,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives notices from the log. What happened is known from the log alone, so every node derives the same ones; the time decides only when
- * they are due. No I/O and no clock; for one thread.
+ * Follows incidents through the log. What happened is known from the log alone, so every node derives the same notices; the time decides
+ * only when they are due. A node keeps its incidents over a restart, and learns the ids of those whose beginning it has missed from its
+ * peers. No I/O and no clock; for one thread.
  *
  * <pre>
- * a failover or recovery      one notice when it is over; another one before that when it takes longer than {@value #SHORT_MILLIS} ms,
- *                             and one at once when it has failed on every node
+ * an outage of a service      one notice when it is over; another one before that when it takes longer than {@value #SHORT_MILLIS} ms,
+ *                             and one at once when only a person can help
  * a lost node                 the same
  * any other problem           one when it has lasted {@value #WARNING_MILLIS} ms, and one when it has been gone for as long
  * </pre>
@@ -37,157 +38,215 @@ import org.jspecify.annotations.Nullable;
 final class Incidents {
     static final long SHORT_MILLIS = 10_000;
     static final long WARNING_MILLIS = 60_000;
-    private static final int MOST = 500;
 
-    /** The clocks of two nodes may differ a little. */
-    private static final long TOLERANCE_MILLIS = 1_000;
+    private final IncidentTable table = new IncidentTable();
 
-    private OpenOperations open = OpenOperations.NONE;
-    private final SortedMap<NoticeId, Notice> notices = new TreeMap<>();
-    private final SortedMap<OperationId, Notice> troubles = new TreeMap<>();
-    private final Set<OperationId> hopeless = new TreeSet<>();
-    private final ProblemNotices problems = new ProblemNotices(notices);
+    /** The ends of incidents that a peer still takes for open. */
+    private final List<Notice> missedByPeers = new ArrayList<>();
+
+    private OpenOperations operations = OpenOperations.NONE;
+    private long resumedIndex;
+
+    /** After a restart, the operations are behind this until they have caught up. */
+    private long index;
+
+    private @Nullable LogPoint last;
+
+    /** What a node keeps for its next start. */
+    record Saved(long index, List<Incident> open, List<Notice> finished) {
+        static final Saved NONE = new Saved(0, List.of(), List.of());
+    }
 
     /** The log index of the last command. */
     long index() {
-        return open.index();
+        return index;
+    }
+
+    /** Whether it has been given a state or a command. */
+    boolean hasBegun() {
+        return operations.index() > 0;
+    }
+
+    Saved saved() {
+        return new Saved(index, table.open(), table.finished());
+    }
+
+    /** Before anything else. */
+    void restore(Saved saved, long now) {
+        index = saved.index();
+        saved.open().forEach(incident -> table.put(incident.restarted(now)));
+        saved.finished().forEach(table::add);
+    }
+
+    /** Takes over an end that waits in the outbox. Earlier versions kept it nowhere else. */
+    void keep(NoticeId id, Alert end, Map<String, AlertKind> destinations) {
+        table.addIfUnknown(
+                Notice.single(id, end).with(new Audience(List.of(), end.severity(), destinations, List.of())));
+    }
+
+    /** What was restored belongs to another log, as after a recovery from a backup. Its open incidents still end. */
+    void changeLog(ClusterState state, long atMillis, long now) {
+        table.forget(id -> true);
+        table.replaceAll(Incident::inNewLog);
+        index = 0;
+        resume(state, atMillis, now);
     }
 
     /** Begins with a state, or continues there after commands that are not known. */
     void resume(ClusterState state, long atMillis, long now) {
-        open = HistoryMachine.resume(open, state, atMillis).open();
-        services(open.operations(), List.of(), state, now);
-        problems(state, atMillis, now);
+        operations = HistoryMachine.resume(operations, state, atMillis).open();
+        resumedIndex = state.index();
+        if (state.index() > index) {
+            table.replaceAll(incident -> incident.carriedTo(state.index()));
+        }
+        follow(new LogPoint(state, atMillis, now, resumedIndex), List.of());
     }
 
     void apply(AppliedCommand applied, long now) {
-        if (applied.index() <= open.index()) {
+        if (applied.index() <= operations.index()) {
             return;
         }
-        if (applied.before().index() != open.index()) {
+        if (applied.before().index() != operations.index()) {
             resume(applied.before(), applied.atMillis(), now);
         }
-        var update = HistoryMachine.apply(open, applied);
-        open = update.open();
-        services(open.operations(), update.ended(), applied.after(), now);
-        problems(applied.after(), applied.atMillis(), now);
-        while (notices.size() > MOST) {
-            notices.remove(notices.firstKey());
+        var update = HistoryMachine.apply(operations, applied);
+        operations = update.open();
+        follow(new LogPoint(applied.after(), applied.atMillis(), now, resumedIndex), update.ended());
+    }
+
+    private void follow(LogPoint point, List<Operation> ended) {
+        last = point;
+        if (point.state().index() > index) {
+            index = point.state().index();
+            new ServiceIncidents(table, point).follow(operations.operations(), ended);
+            new ProblemIncidents(table, point).follow();
+            table.trim();
         }
     }
 
-    private void services(List<Operation> going, List<Operation> ended, ClusterState state, long now) {
-        going.forEach(operation ->
-                ServiceAlerts.begun(operation, state).ifPresent(alert -> begun(operation, alert, state, now)));
-        ended.forEach(operation -> ended(operation, troubles.remove(operation.id()), state, now));
-        hopeless.retainAll(going.stream().map(Operation::id).toList());
-        var left = new TreeMap<>(troubles);
-        going.forEach(operation -> left.remove(operation.id()));
-        left.forEach((id, trouble) -> {
-            troubles.remove(id);
-            // the history counts what repeats all the time, instead of listing it
-            add(
-                    "end " + id,
-                    ServiceAlerts.over(trouble.alert(), open.atMillis()),
-                    trouble.id(),
-                    Notice.For.THOSE_WHO_KNOW,
-                    now);
-        });
+    /** Notes what is reported from now on, and to whom. Every node does so, because any of them may have to send the end. */
+    void tell(List<Destination> destinations, long now) {
+        table.replaceAll(incident -> incident.telling(destinations, now));
     }
 
-    private void begun(Operation operation, Alert alert, ClusterState state, long now) {
-        var known = troubles.get(operation.id());
-        var isNewlyHopeless = ServiceAlerts.isHopeless(operation, state) && hopeless.add(operation.id());
-        if (known == null || isNewlyHopeless) {
-            if (known != null) {
-                notices.remove(known.id());
+    /** This node sends, and its peers have had time to correct it. */
+    void confirm() {
+        table.replaceAll(Incident::confirmed);
+    }
+
+    /** Everything that has had a beginning, until every destination has its end. */
+    List<SharedIncident> shared() {
+        var shared = new ArrayList<SharedIncident>();
+        table.open().stream()
+                .filter(incident -> incident.reported() && incident.end() == null)
+                .forEach(incident -> shared.add(SharedIncident.Open.of(incident, index)));
+        for (var notice : Stream.concat(missedByPeers.stream(), table.notices().stream())
+                .distinct()
+                .toList()) {
+            if (notice.ends() != null && !notice.audience().kinds().isEmpty()) {
+                shared.add(new SharedIncident.Ended(notice, notice.ends().id()));
             }
-            var id = NoticeId.of(open.index(), "begin " + operation.id());
-            var notice = Notice.beginning(id, alert, isNewlyHopeless ? now : now + SHORT_MILLIS);
-            troubles.put(operation.id(), notice);
-            notices.put(id, notice);
-        } else if (notices.containsKey(known.id())) {
-            var notice = Notice.beginning(known.id(), alert, known.dueMillis()); // what is true by now
-            troubles.put(operation.id(), notice);
-            notices.put(known.id(), notice);
+        }
+        return shared;
+    }
+
+    /** From the news of all peers. */
+    void learn(List<List<SharedIncident>> ofPeers) {
+        missedByPeers.clear();
+        ofPeers.forEach(this::learnFrom);
+    }
+
+    private void learnFrom(List<SharedIncident> ofPeer) {
+        var open = new ArrayList<SharedIncident.Open>();
+        for (var each : ofPeer) {
+            switch (each) {
+                case SharedIncident.Open lasting -> {
+                    var missed = lasting.certainty() == Certainty.CARRIED
+                            ? table.endOf(lasting.id())
+                            : Optional.<Notice>empty();
+                    missed.ifPresentOrElse(missedByPeers::add, () -> open.add(lasting));
+                }
+                case SharedIncident.Ended ended -> {
+                    if (ended.end().id().index() <= resumedIndex) {
+                        table.addMissed(ended.end());
+                    }
+                }
+            }
+        }
+        learnOpen(open);
+    }
+
+    private void learnOpen(List<SharedIncident.Open> ofPeer) {
+        var unknown = new TreeMap<Integer, SharedIncident.Open>();
+        ofPeer.stream()
+                .filter(peer -> peer.beginning().index() <= index)
+                .forEach(peer -> unknown.put(peer.code(), peer));
+        unknown.values().stream()
+                .filter(peer -> peer.certainty().compareTo(Certainty.DERIVED) >= 0)
+                .forEach(peer -> table.reopen(peer.id(), peer.index()));
+        if (unknown.isEmpty()) {
+            return;
+        }
+        table.replaceAll(incident -> {
+            var peer = unknown.remove(incident.subject().code());
+            return peer == null ? incident : incident.learning(peer);
+        });
+        unknown.values().removeIf(peer -> peer.index() < index || peer.certainty() == Certainty.GUESSED);
+        if (!unknown.isEmpty() && last != null && last.state().index() == index) {
+            candidates(last).forEach(incident -> {
+                var peer = unknown.get(incident.subject().code());
+                if (peer != null) {
+                    table.put(incident.learning(peer));
+                }
+            });
         }
     }
 
-    private void ended(Operation operation, @Nullable Notice trouble, ClusterState state, long now) {
-        var done = operation.result() == OperationResult.DONE;
-        var lasted = trouble != null
-                && (trouble.dueMillis() <= now
-                        || operation.endMillis() - operation.noticedMillis() >= SHORT_MILLIS - TOLERANCE_MILLIS);
-        var failure = ServiceAlerts.isFailure(operation.kind());
-        if (trouble != null && !lasted) {
-            notices.remove(trouble.id());
-        }
-        if (lasted || (done && isNews(operation.kind()))) {
-            add(
-                    "end " + operation.id(),
-                    ServiceAlerts.ended(
-                            operation, state, lasted ? Severity.ERROR : failure ? Severity.WARNING : Severity.INFO),
-                    trouble == null || !lasted ? null : trouble.id(),
-                    Notice.For.ALL,
-                    now);
-        }
+    /** After missed commands, a node may take an outage for routine work, or one kind of incident for the other. */
+    private Stream<Incident> candidates(LogPoint point) {
+        var services = new ServiceIncidents(table, point);
+        var problems = new ProblemIncidents(table, point);
+        return Stream.concat(
+                operations.operations().stream().flatMap(each -> services.begin(each, Certainty.GUESSED).stream()),
+                problems.present().values().stream().map(each -> problems.begin(each, Certainty.GUESSED)));
     }
 
-    /** A lost node and a failed drill are problems, and a suspicion without consequences is nothing that people can act on. */
-    private static boolean isNews(OperationKind kind) {
-        return kind != OperationKind.NODE_LOST && kind != OperationKind.NODE_SUSPECTED && kind != OperationKind.DRILL;
-    }
-
-    private void problems(ClusterState state, long atMillis, long now) {
-        var told = new TreeSet<String>();
-        open.operations().stream()
-                .filter(operation -> troubles.containsKey(operation.id()))
-                .forEach(operation -> operation.tags().forEach(tag -> told.add(tag.value())));
-        problems.follow(state, told, atMillis, now);
-    }
-
-    private void add(String about, Alert alert, @Nullable NoticeId ends, Notice.For receivers, long due) {
-        var notice = new Notice(NoticeId.of(open.index(), about), alert, ends, receivers, due);
-        notices.put(notice.id(), notice);
-    }
-
-    /** All notices that were not forgotten yet, and the beginnings of what lasts, in the order of the log. */
+    /** The beginnings of what lasts, and the ends that were not forgotten yet, in the order of the log. */
     Collection<Notice> notices(long now) {
-        problems.expire(now);
-        var all = new TreeMap<>(notices);
-        lasting().forEach(notice -> all.putIfAbsent(notice.id(), notice));
-        return List.copyOf(all.values());
+        ProblemIncidents.expire(table, end -> end.dueMillis() <= now);
+        return table.notices();
     }
 
     /**
      * What a destination does not need if it was added at this log index: everything until then, except the beginnings of what has not ended
      * by then. Otherwise it would get the end of something that it never heard of.
      */
-    DeliveryProgress before(long index) {
+    DeliveryProgress before(long added) {
+        var notices = table.notices();
         var needed = new TreeSet<NoticeId>();
-        lasting().forEach(notice -> needed.add(notice.id()));
-        notices.values().stream()
-                .filter(notice -> notice.id().index() > index)
+        table.open().stream()
+                .filter(each -> each.end() == null)
+                .forEach(each -> needed.add(each.beginning().id()));
+        notices.stream()
+                .filter(notice -> notice.id().index() > added)
                 .flatMap(notice -> Stream.ofNullable(notice.ends()))
-                .forEach(needed::add);
-        var upTo = needed.isEmpty() ? index : Math.min(index, needed.first().index() - 1);
+                .forEach(beginning -> needed.add(beginning.id()));
+        var upTo = needed.isEmpty() ? added : Math.clamp(needed.first().index() - 1, 0, added);
         return new DeliveryProgress(
                 upTo,
-                notices.keySet().stream()
-                        .filter(id -> id.index() > upTo && id.index() <= index && !needed.contains(id))
+                notices.stream()
+                        .map(Notice::id)
+                        .filter(id -> id.index() > upTo && id.index() <= added && !needed.contains(id))
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
-    private Stream<Notice> lasting() {
-        return Stream.concat(problems.beginnings(), troubles.values().stream());
-    }
-
     void forget(Predicate<NoticeId> delivered) {
-        notices.keySet().removeIf(delivered);
+        table.forget(delivered);
     }
 
     /** True while a service fails over that is not late yet: it needs the machine more than any message does. */
     boolean isFailingOver(long now) {
-        return troubles.values().stream().anyMatch(trouble -> trouble.dueMillis() > now);
+        return table.open(Incident.Topic.SERVICE).stream()
+                .anyMatch(each -> each.beginning().dueMillis() > now);
     }
 }

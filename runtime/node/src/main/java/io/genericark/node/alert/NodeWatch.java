@@ -2,19 +2,22 @@ package io.genericark.node.alert;
 
 import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
+import io.genericark.alert.Destination;
 import io.genericark.alert.NoticeId;
 import io.genericark.core.Diagnostic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Notices the beginning and the end of something that only this node can tell. No I/O and no clock; for one thread. */
 final class NodeWatch {
     private final Topic topic;
     private final String node;
-    private final List<Notice> notices = new ArrayList<>();
+    private final List<Notice> ends = new ArrayList<>();
     private @Nullable Notice begun;
     private boolean isFromFormerRun;
 
@@ -42,26 +45,40 @@ final class NodeWatch {
     }
 
     /** Continues after a restart: this was the last alert, and it has no end yet. */
-    void resume(NoticeId id, Alert alert) {
-        begun = Notice.beginning(id, alert, Long.MIN_VALUE);
+    void resume(NoticeId id, Alert alert, Map<String, AlertKind> told) {
+        begun = Notice.single(id, alert).with(new Audience(List.of(topic.kind), alert.severity(), told, List.of()));
         isFromFormerRun = true;
     }
 
-    /** @param why why it is so; empty while it is not */
-    void poll(String why, long wallMillis, long now) {
-        if (begun == null && !why.isEmpty()) {
+    /** What this node has observed. */
+    sealed interface Observation {
+        /** It is so. */
+        record Present(String why) implements Observation {}
+
+        /** It is not so, or no longer matters. */
+        record Absent(Alert.Outcome outcome) implements Observation {}
+
+        /** That ends nothing that was told. */
+        record Unknown() implements Observation {}
+    }
+
+    void poll(Observation observed, List<Destination> destinations, long wallMillis, long now) {
+        if (begun == null && observed instanceof Observation.Present(var why)) {
             var id = NoticeId.of(wallMillis, "begin " + about());
             var alert = Alert.begun(id(id), topic.kind, node, beginning(why), wallMillis);
-            begun = Notice.beginning(id, alert, now + topic.delayMillis);
+            begun = Notice.single(id, alert).due(now + topic.delayMillis);
             isFromFormerRun = false;
-            notices.add(begun);
-        } else if (begun != null && why.isEmpty()) {
-            if (begun.dueMillis() > now) {
-                notices.remove(begun);
-            } else {
-                notices.add(end(begun, wallMillis, now));
-            }
+        }
+        if (begun == null) {
+            return;
+        }
+        if (begun.dueMillis() > now) {
+            begun = observed instanceof Observation.Present ? begun : null;
+        } else if (observed instanceof Observation.Absent(var outcome)) {
+            ends.add(end(begun, outcome, wallMillis));
             begun = null;
+        } else {
+            begun = begun.with(begun.audience().telling(destinations));
         }
     }
 
@@ -72,28 +89,22 @@ final class NodeWatch {
         };
     }
 
-    private Notice end(Notice beginning, long wallMillis, long now) {
+    private Notice end(Notice beginning, Alert.Outcome outcome, long wallMillis) {
         var since = beginning.alert().atMillis();
         var span = Span.text(since, wallMillis);
         var what = switch (topic) {
-            case QUORUM -> node + " has quorum again after " + span;
+            case QUORUM ->
+                outcome == Alert.Outcome.RECOVERED
+                        ? node + " has quorum again after " + span
+                        : "over after " + span + ": " + node + " has no quorum";
             case REBOOT ->
                 isFromFormerRun
                         ? node + " is back, " + span + " after it announced a reboot"
                         : node + " does not reboot after all";
         };
-        return new Notice(
-                NoticeId.of(Math.max(wallMillis, since + 1), "end " + about()),
-                Alert.ended(
-                        beginning.alert().id(),
-                        topic.kind,
-                        node,
-                        Diagnostic.error(what, "", "ark history"),
-                        since,
-                        wallMillis),
-                beginning.id(),
-                Notice.For.ALL,
-                now);
+        var alert = Alert.ended(
+                beginning.alert().id(), topic.kind, node, Diagnostic.error(what, "", "ark history"), since, wallMillis);
+        return beginning.endedBy(NoticeId.of(Math.max(wallMillis, since + 1), "end " + about()), alert.with(outcome));
     }
 
     private String about() {
@@ -105,7 +116,7 @@ final class NodeWatch {
     }
 
     List<Notice> notices() {
-        return List.copyOf(notices);
+        return Stream.concat(ends.stream(), Stream.ofNullable(begun)).toList();
     }
 
     /** Whether it has begun, and all destinations know. */
@@ -114,6 +125,6 @@ final class NodeWatch {
     }
 
     void forget(Predicate<NoticeId> delivered) {
-        notices.removeIf(notice -> !notice.equals(begun) && delivered.test(notice.id()));
+        ends.removeIf(notice -> delivered.test(notice.id()));
     }
 }

@@ -1,41 +1,50 @@
 package io.genericark.node.alert;
 
 import io.genericark.alert.Alert;
-import io.genericark.alert.Destination;
 import io.genericark.alert.NoticeId;
-import io.genericark.core.Message;
-import io.genericark.core.health.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An alert that destinations may have to get.
  *
- * @param ends the notice of the beginning; null for a beginning, and for what has none
+ * @param ends the last beginning of its incident; null for a beginning, and for what has none
  * @param dueMillis by this node's boot clock: what is over before that needs no beginning
- * @param problem the problem that begins or ends; empty for other alerts
  */
-record Notice(NoticeId id, Alert alert, @Nullable NoticeId ends, For receivers, long dueMillis, Message problem) {
-    Notice(NoticeId id, Alert alert, @Nullable NoticeId ends, For receivers, long dueMillis) {
-        this(id, alert, ends, receivers, dueMillis, Message.of(""));
+record Notice(
+        NoticeId id,
+        Alert alert,
+        Audience audience,
+        @Nullable Beginning ends,
+        long dueMillis) {
+    static final long AT_ONCE = Long.MIN_VALUE;
+
+    /** What an end has to know of its beginning. */
+    record Beginning(NoticeId id, Audience audience) {}
+
+    /** The only message about something. */
+    static Notice single(NoticeId id, Alert alert) {
+        return new Notice(id, alert, Audience.of(alert), null, AT_ONCE);
     }
 
-    /** Who gets it. */
-    enum For {
-        ALL,
-        /** Only those that got the beginning. */
-        THOSE_WHO_KNOW
+    /** The end of this beginning: with the same id, for the same destinations and those that want the end by itself. */
+    Notice endedBy(NoticeId endId, Alert end) {
+        return new Notice(
+                endId,
+                end.partOf(alert.id(), alert.sequence() + 1),
+                audience.and(Audience.of(end)),
+                new Beginning(id, audience),
+                AT_ONCE);
     }
 
-    Notice concerning(Problem found) {
-        return new Notice(id, alert, ends, receivers, dueMillis, found.what());
+    Notice with(Alert other) {
+        return new Notice(id, other, audience, ends, dueMillis);
     }
 
-    /** A destination is not told that it cannot be reached. */
-    boolean isFor(Destination destination) {
-        return destination.wants(alert) && problem.parts().noneMatch(destination.unreached()::equals);
+    Notice with(Audience other) {
+        return new Notice(id, alert, other, ends, dueMillis);
     }
 
-    static Notice beginning(NoticeId id, Alert alert, long dueMillis) {
-        return new Notice(id, alert, null, For.ALL, dueMillis);
+    Notice due(long millis) {
+        return new Notice(id, alert, audience, ends, millis);
     }
 }

@@ -4,17 +4,22 @@ import io.genericark.alert.Alert;
 import io.genericark.alert.AlertKind;
 import io.genericark.core.ClusterEvent;
 import io.genericark.core.Diagnostic;
+import io.genericark.core.Message;
 import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.drill.Drills;
+import io.genericark.core.health.Problem;
+import io.genericark.core.health.ReleaseProblems;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.FailoverQuestions;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,50 +29,78 @@ final class ServiceAlerts {
 
     private ServiceAlerts() {}
 
-    /** What to tell while the operation goes on; empty when it goes as an operator expects. */
-    static Optional<Alert> begun(Operation operation, ClusterState state) {
-        var failure = isFailure(operation.kind());
-        var nowhere = operation.result() == OperationResult.NOWHERE;
+    /** False while the operation goes as an operator expects. */
+    static boolean isOutage(Operation operation, ClusterState state) {
         var unasked =
                 operation.kind() == OperationKind.RESTORE && operation.by().isEmpty();
-        if (!failure && !(nowhere && (unasked || isHopeless(operation, state)))) {
-            return Optional.empty();
-        }
+        return isFailure(operation.kind()) || (isNowhere(operation) && (unasked || isHopeless(operation, state)));
+    }
+
+    /** What to tell while the operation goes on. */
+    static Alert begun(Operation operation, ClusterState state) {
+        var text = blocked(operation, state).orElseGet(() -> progress(operation, state));
+        return Alert.begun(operation.id().toString(), kind(operation), operation.subject(), text, operation.atMillis());
+    }
+
+    private static Diagnostic progress(Operation operation, ClusterState state) {
         var name = operation.subject();
-        var what = nowhere
-                ? name + " is not in service on any node"
-                : operation.kind() == OperationKind.RECOVERY
-                        ? name + " has failed" + on(operation.route().from()) + " and is being recovered there"
-                        : name + " is not in service yet: it is failing over" + from(operation) + to(operation);
-        var text = Diagnostic.error(
-                what, nowhere ? obstacle(operation, state) : cause(operation, state), next(operation, state));
-        return Optional.of(Alert.begun(operation.id().toString(), kind(operation), name, text, operation.atMillis()));
+        var next = next(operation, state);
+        if (isNowhere(operation)) {
+            return Diagnostic.error(name + " is not in service on any node", obstacle(operation, state), next);
+        }
+        var what = operation.kind() == OperationKind.RECOVERY
+                ? name + " has failed" + on(operation.route().from()) + " and is being recovered there"
+                : name + " is not in service yet: it is failing over" + from(operation) + to(operation);
+        return Diagnostic.error(what, cause(operation, state), next);
+    }
+
+    /** The problem that its owner cannot stop it. */
+    private static Optional<Diagnostic> blocked(Operation operation, ClusterState state) {
+        return exists(operation, state)
+                ? ReleaseProblems.blocked(state, operation.tags().first()).stream()
+                        .findFirst()
+                        .map(Problem::diagnostic)
+                : Optional.empty();
+    }
+
+    /** A failover that has come to a halt is a failure too. */
+    static List<AlertKind> kinds(Operation operation, ClusterState state) {
+        var isHalted = isNowhere(operation) || blocked(operation, state).isPresent();
+        return isHalted && kind(operation) == AlertKind.FAILOVER
+                ? List.of(AlertKind.FAILOVER, AlertKind.FAILURE)
+                : List.of(kind(operation));
     }
 
     /** True when only a person can help, or soon will have to: nothing is gained by waiting. */
     static boolean isHopeless(Operation operation, ClusterState state) {
-        return operation.result() == OperationResult.NOWHERE
-                && (!placement(operation, state).failedOn().isEmpty() || isQuestion(operation, state));
+        return blocked(operation, state).isPresent()
+                || (isNowhere(operation)
+                        && (!placement(operation, state).failedOn().isEmpty() || isQuestion(operation, state)));
     }
 
-    /** @param severity of the beginning, if it was worth an alert; otherwise of what has happened */
+    private static boolean isNowhere(Operation operation) {
+        return operation.result() == OperationResult.NOWHERE;
+    }
+
+    /**
+     * Of an operation that is done.
+     *
+     * @param severity of the beginning, if it was worth an alert; otherwise of what has happened
+     */
     static Alert ended(Operation operation, ClusterState state, Severity severity) {
         var name = operation.subject();
         var took = " in " + Span.text(operation.atMillis(), operation.endMillis());
         var times = operation.times() == 1 ? "" : ", " + operation.times() + " times";
-        var done = operation.result() == OperationResult.DONE;
+
         var what = switch (operation.kind()) {
-            case FAILOVER ->
-                done ? name + " failed over" + from(operation) + to(operation) + took + times : operation.text();
+            case FAILOVER -> name + " failed over" + from(operation) + to(operation) + took + times;
             case RECOVERY ->
-                done
-                        ? name + " failed" + on(operation.route().from()) + " and was recovered there" + took + times
-                        : operation.text();
+                name + " failed" + on(operation.route().from()) + " and was recovered there" + took + times;
             default -> operation.text();
         };
-        var why = isFailure(operation.kind()) ? cause(operation, state) : "";
+        var why = isFailure(operation.kind()) ? pastCause(operation, state) : "";
         var isRequest = severity == Severity.INFO;
-        var missed = isRequest && done && operation.route().missed();
+        var missed = isRequest && operation.route().missed();
         return Alert.ended(
                 operation.id().toString(),
                 isRequest ? AlertKind.REQUEST : kind(operation),
@@ -77,16 +110,28 @@ final class ServiceAlerts {
                 operation.endMillis());
     }
 
-    /** When nothing is known but that it is over. */
-    static Alert over(Alert begun, long endMillis) {
-        var what = "over after " + Span.text(begun.atMillis(), endMillis) + ": " + begun.what();
-        return Alert.ended(
-                begun.id(),
-                begun.kind(),
-                begun.subject(),
-                new Diagnostic(begun.severity(), what, "", "ark history"),
-                begun.atMillis(),
-                endMillis);
+    /** The service runs, after another operation than the one with which its outage began. */
+    static Alert back(Alert begun, long endMillis) {
+        var what = begun.subject() + " is in service again after " + Span.text(begun.atMillis(), endMillis);
+        return end(begun, Diagnostic.error(what, "", "ark history --tag " + begun.subject()), endMillis);
+    }
+
+    /** An outage is over because this resource should no longer run. */
+    static Alert stopped(Alert begun, String tag, Optional<Operation> last, LogPoint point) {
+        var by = last.filter(operation -> operation.kind() == OperationKind.REMOVE)
+                .map(Operation::by)
+                .orElse("");
+        var start = "ark resource start " + tag;
+        var text = !Services.exists(point.state(), tag)
+                ? Diagnostic.error(tag + " is no resource of the cluster any more", "", "ark history")
+                : by.isEmpty()
+                        ? Diagnostic.error(tag + " was stopped on request; it stays out of service", "", start)
+                        : Diagnostic.error(by + " stopped " + tag + "; it stays out of service", "", start);
+        return end(begun, text, point.atMillis()).with(Alert.Outcome.CLOSED);
+    }
+
+    private static Alert end(Alert begun, Diagnostic text, long endMillis) {
+        return Alert.ended(begun.id(), begun.kind(), begun.subject(), text, begun.atMillis(), endMillis);
     }
 
     static boolean isFailure(OperationKind kind) {
@@ -99,13 +144,30 @@ final class ServiceAlerts {
 
     /** The first failure; of a lost node, that it is lost. */
     private static String cause(Operation operation, ClusterState state) {
+        var first = firstFailure(operation, state);
+        return attributed(
+                first.is(MessageCode.NODE_LOST) ? first.values().getFirst() + " is lost" : first.text(), operation);
+    }
 
-        var first = operation.steps().kept().stream()
+    /** The same when the service runs again: the report that a resource is OSF is no longer true. */
+    private static String pastCause(Operation operation, ClusterState state) {
+        var values = firstFailure(operation, state).values();
+        if (values.size() < 3 || !values.get(1).text().equals(ResourceState.OSF.name())) {
+            return cause(operation, state);
+        }
+        var what = values.getFirst() + " had failed on " + values.get(2);
+        return attributed(values.size() == 3 ? what : what + ": " + values.getLast(), operation);
+    }
+
+    private static Message firstFailure(Operation operation, ClusterState state) {
+        return operation.steps().kept().stream()
                 .filter(event -> event.severity() == Severity.ERROR)
                 .map(ClusterEvent::message)
                 .findFirst()
                 .orElse(placement(operation, state).cause().firstClause());
-        var cause = first.is(MessageCode.NODE_LOST) ? first.values().getFirst() + " is lost" : first.text();
+    }
+
+    private static String attributed(String cause, Operation operation) {
         return Drills.isActor(operation.by()) ? cause + " (" + operation.by() + ")" : cause;
     }
 

@@ -76,7 +76,7 @@ class AlertMonitorTest {
     }
 
     @Test
-    void aWarningThatIsOverBeforeADestinationAnswersIsNotTold() throws IOException {
+    void aWarningThatIsOverBeforeADestinationAnswersIsToldAsOver() throws IOException {
         nodes.hanging.add("mail");
         nodes.log.problems(B, Diagnostic.warning("the disk is almost full", "", ""));
         nodes.ticks(61);
@@ -87,7 +87,8 @@ class AlertMonitorTest {
         assertThat(nodes.received)
                 .containsExactly(
                         "chat from a: WARNING: on b, the disk is almost full",
-                        "chat from a: OK: over after 61 s: on b, the disk is almost full");
+                        "chat from a: OK: over after 61 s: on b, the disk is almost full",
+                        "mail from a: OK: over after 61 s: on b, the disk is almost full");
     }
 
     @Test

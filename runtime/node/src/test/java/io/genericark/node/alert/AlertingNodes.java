@@ -1,9 +1,14 @@
 package io.genericark.node.alert;
 
+import io.genericark.alert.Alert;
+import io.genericark.alert.AlertsFile;
+import io.genericark.alert.Backlog;
+import io.genericark.alert.Destination;
 import io.genericark.alert.Outbox;
-import io.genericark.alert.Outbox.Box;
+import io.genericark.config.ConfigRefusedException;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
+import io.genericark.core.state.ClusterState;
 import io.genericark.heartbeat.PeerNews;
 import io.genericark.node.alert.AlertMonitor.Moment;
 import io.genericark.node.alert.AlertMonitor.Standing;
@@ -23,13 +28,25 @@ import java.util.UUID;
 
 /** Three nodes that follow one log and send alerts to mail and chat, without processes and networks. */
 final class AlertingNodes {
-    final ThreeNodes log = new ThreeNodes();
+    final ThreeNodes log;
 
     /** What destinations got, as {@code DESTINATION from NODE: LINE}. */
     final List<String> received = new ArrayList<>();
 
+    /** Every message that has arrived, by destination. */
+    final Map<String, List<Alert>> messages = new TreeMap<>();
+
+    /** Destinations that take messages, but whose answers are lost. */
+    final Set<String> mute = new HashSet<>();
+
+    /** Destinations at which every attempt fails. */
+    final Set<String> refusing = new HashSet<>();
+
     /** Destinations that take nothing at the moment. */
     final Set<String> hanging = new HashSet<>();
+
+    /** Nodes that run, but are no current members. */
+    final Set<NodeId> joining = new HashSet<>();
 
     /** Why a node has no quorum. */
     final Map<NodeId, String> obstacles = new TreeMap<>();
@@ -37,11 +54,20 @@ final class AlertingNodes {
     /** Why a node is about to reboot. */
     final Map<NodeId, String> reboots = new TreeMap<>();
 
+    /** What each node has told its peers last. */
+    final Map<NodeId, String> told = new TreeMap<>();
+
+    UUID logId = new UUID(0, 7);
+
     private final Path directory;
     private final Map<NodeId, Node> running = new TreeMap<>();
-    private final Map<NodeId, String> told = new TreeMap<>();
 
     AlertingNodes(Path directory) throws IOException {
+        this(directory, ClusterState.FIRST_FORMAT_LEVEL);
+    }
+
+    AlertingNodes(Path directory, int formatLevel) throws IOException {
+        log = new ThreeNodes(formatLevel);
         this.directory = directory;
         Files.writeString(directory.resolve("alerts.conf"), """
                 destinations = [
@@ -60,9 +86,10 @@ final class AlertingNodes {
         private final NodeId id;
         private final Outbox outbox;
         private final AlertMonitor monitor;
-        private int applied = log.commands.size();
+        private int applied;
 
-        Node(NodeId id) {
+        Node(NodeId id, int applied) {
+            this.applied = applied;
             this.id = id;
             var own = directory.resolve(id.value());
             outbox = new Outbox(own);
@@ -77,7 +104,9 @@ final class AlertingNodes {
             var obstacle = obstacles.getOrDefault(id, "");
             monitor.tick(new Moment(
                     log.state(),
-                    obstacle.isEmpty() ? Standing.WITH_QUORUM : Standing.JOINED,
+                    joining.contains(id)
+                            ? Standing.JOINING
+                            : obstacle.isEmpty() ? Standing.WITH_QUORUM : Standing.JOINED,
                     obstacle,
                     reboots.getOrDefault(id, ""),
                     log.now,
@@ -86,12 +115,33 @@ final class AlertingNodes {
 
         @Override
         public void start(long now) throws IOException {
-            for (var entry : outbox.list(Box.WAITING)) {
-                if (!hanging.contains(entry.destination())) {
-                    var alert = outbox.read(entry, Box.WAITING).orElseThrow();
-                    received.add(entry.destination() + " from " + alert.node() + ": " + alert.line());
-                    outbox.done(entry, Box.SENT);
+            for (var destination : destinations()) {
+                var backlog = new Backlog(outbox, destination);
+                var name = destination.name();
+                while (!hanging.contains(name) && outbox.attempts(name).dueMillis(now) <= now) {
+                    var batch = backlog.next(now);
+                    if (batch.isEmpty()) {
+                        break;
+                    }
+                    var alert = batch.get().message();
+                    if (!refusing.contains(name)) {
+                        received.add(name + " from " + alert.node() + ": " + alert.line());
+                        messages.computeIfAbsent(name, _ -> new ArrayList<>()).add(alert);
+                    }
+                    var fails = refusing.contains(name) || mute.contains(name);
+                    backlog.attempted(
+                            batch.get(),
+                            before -> fails ? before.failed("no answer", now) : before.succeeded(now),
+                            now);
                 }
+            }
+        }
+
+        private List<Destination> destinations() throws IOException {
+            try {
+                return AlertsFile.read(outbox.destinations());
+            } catch (ConfigRefusedException e) {
+                throw new IllegalStateException(e);
             }
         }
 
@@ -125,12 +175,25 @@ final class AlertingNodes {
 
         @Override
         public UUID log() {
-            return new UUID(0, 7);
+            return logId;
         }
     }
 
+    /** From a snapshot of the present state. */
     void start(NodeId id) {
-        running.put(id, new Node(id));
+        start(id, log.commands.size());
+    }
+
+    /** From a snapshot after this many commands. It applies the others at once. */
+    void start(NodeId id, int snapshot) {
+        running.put(id, new Node(id, snapshot));
+    }
+
+    /** What a destination has got, as {@code KIND STATE ID LINE}. */
+    List<String> got(String destination) {
+        return messages.getOrDefault(destination, List.of()).stream()
+                .map(alert -> alert.kind() + " " + alert.state() + " " + alert.id() + " " + alert.line())
+                .toList();
     }
 
     void kill(NodeId id) {

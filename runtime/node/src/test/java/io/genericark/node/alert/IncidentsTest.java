@@ -130,7 +130,7 @@ class IncidentsTest {
         log.inService();
         assertThat(due(0))
                 .containsExactly(
-                        "OK: web failed on a and was recovered there in 1.5 s: web is OSF on a: port 80 is closed");
+                        "OK: web failed on a and was recovered there in 1.5 s: web had failed on a: port 80 is closed");
     }
 
     @Test
@@ -152,7 +152,7 @@ class IncidentsTest {
             log.problems(B);
             assertThat(due(10_000)).hasSizeLessThan(2).noneMatch(line -> line.startsWith("OK"));
         }
-        assertThat(due(50_000)).hasSize(2);
+        assertThat(due(50_000)).containsExactly("OK: over after 6 min: on b, the disk is almost full");
     }
 
     @Test

@@ -11,9 +11,12 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,13 +32,20 @@ final class ThreeNodes {
     final List<AppliedCommand> commands = new ArrayList<>();
     private final Map<NodeId, Long> incarnations = new TreeMap<>();
     private ClusterState state = ClusterState.EMPTY;
+    private long suspicions;
     long now = 1_000_000;
 
     ThreeNodes() {
+        this(ClusterState.FIRST_FORMAT_LEVEL);
+    }
+
+    ThreeNodes(int formatLevel) {
         apply(new Command.Form(
                 "test",
                 Timing.DEFAULT,
-                new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, C, NodeRole.VOTER))));
+                new TreeMap<>(Map.of(A, NodeRole.VOTER, B, NodeRole.VOTER, C, NodeRole.VOTER)),
+                0,
+                formatLevel));
         List.of(A, B, C).forEach(this::join);
         apply(new Command.CreateResource(Resource.of(WEB, "web", "web", new TreeMap<>())));
         for (var node : List.of(A, B, C)) {
@@ -59,7 +69,7 @@ final class ThreeNodes {
     void lose(NodeId lost) {
         for (var author : List.of(A, B, C)) {
             if (!author.equals(lost)) {
-                apply(new Command.Suspect(author, incarnation(author), lost, incarnation(lost), 1));
+                apply(new Command.Suspect(author, incarnation(author), lost, incarnation(lost), ++suspicions));
             }
         }
     }
@@ -78,6 +88,31 @@ final class ThreeNodes {
         var owner = owner();
         apply(new Command.GiveUp(owner, incarnation(owner), epoch(), WEB, Action.RESTORE, reason));
         apply(new Command.Released(owner, incarnation(owner), epoch(), WEB));
+    }
+
+    void failEverywhere() {
+        while (state.placementOf(WEB).owner() != null) {
+            fail("the disk is full");
+        }
+    }
+
+    void released() {
+        apply(new Command.Released(owner(), incarnation(owner()), epoch(), WEB));
+    }
+
+    /** The owner cannot stop it. */
+    void block() {
+        apply(new Command.ReportBlocked(owner(), incarnation(owner()), epoch(), WEB, "remove ended with exit code 1"));
+    }
+
+    NodeId longestJoined() {
+        return Collections.min(state.nodes().values(), Comparator.comparingLong(ClusterNode::joinedAtMillis))
+                .id();
+    }
+
+    boolean runs() {
+        var placement = state.placementOf(WEB);
+        return placement.owner() != null && state.statusOf(WEB, owner()).state().inService();
     }
 
     void problems(NodeId node, Diagnostic... problems) {

@@ -11,6 +11,7 @@ import io.genericark.shell.session.Console;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.QuorumView;
+import io.genericark.text.Printable;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
@@ -156,8 +157,8 @@ public final class Ark {
     /** Prints in the chosen format: a table, JSON documents of one line each, what is made from those, or names. */
     public void print(Supplier<String> table, Supplier<String> json, Supplier<Collection<String>> names) {
         switch (format) {
-            case TABLE -> console.out().print(table.get());
-            case JSON -> console.out().println(json.get());
+            case TABLE -> console.show(table.get());
+            case JSON -> console.out().println(Printable.json(json.get()));
             case YAML -> json.get().lines().map(Yaml::of).forEach(console.out()::print);
             case CSV -> json.get().lines().map(csv()::of).forEach(console.out()::print);
             case NAME -> names.get().forEach(console.out()::println);
@@ -193,7 +194,6 @@ public final class Ark {
     }
 
     public void tell(Message message) {
-        console.err().println(say(message));
-        console.err().flush();
+        console.tell(say(message));
     }
 }

@@ -6,6 +6,7 @@ import io.genericark.shell.render.Columns;
 import io.genericark.shell.render.Page;
 import io.genericark.shell.render.Paint;
 import io.genericark.shell.session.Console;
+import io.genericark.text.Printable;
 
 /** One line of progress on stderr: rewritten in place on a colour terminal, else printed when it changes. */
 public final class ProgressLine {
@@ -21,7 +22,7 @@ public final class ProgressLine {
     }
 
     public void show(Message message, long waitedMillis) {
-        var text = console.language().text(message);
+        var text = Printable.of(console.language().text(message));
         if (live()) {
             var line = text + " (" + DurationText.text(waitedMillis) + ")";
             console.err().print(REWRITE + line.substring(0, Columns.fitting(line, page.width() - 1)));

@@ -319,8 +319,7 @@ final class KitRunCommand extends Subcommand implements Callable<Integer> {
 
     private void show(KitLogLine line) {
         if (ark().format() == Format.TABLE && !KitRunText.isOfCallStack(line)) {
-            ark().console().out().print(KitRunText.line(line, page()));
-            ark().console().out().flush();
+            ark().console().show(KitRunText.line(line, page()));
         }
     }
 

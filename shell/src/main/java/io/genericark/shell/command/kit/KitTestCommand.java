@@ -183,8 +183,7 @@ final class KitTestCommand extends Subcommand implements Callable<Integer> {
     /** Prints each result as soon as it is known: a whole test may take minutes. */
     private void show(Result result) {
         if (ark().format() == Format.TABLE) {
-            ark().console().out().print(KitTestText.result(result, page()));
-            ark().console().out().flush();
+            ark().console().show(KitTestText.result(result, page()));
         }
     }
 

@@ -37,8 +37,7 @@ record Nagios(Ark ark) {
     }
 
     private int say(int code, String text) {
-        ark.console().out().println("ARK " + text);
-        ark.console().out().flush();
+        ark.console().show("ARK " + text + "\n");
         return code;
     }
 }

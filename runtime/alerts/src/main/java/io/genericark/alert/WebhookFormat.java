@@ -1,0 +1,25 @@
+package io.genericark.alert;
+
+import com.typesafe.config.Config;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** What a webhook is posted. */
+public enum WebhookFormat {
+    JSON,
+    TEXT,
+    SLACK,
+    TEAMS,
+    PAGERDUTY;
+
+    /** Empty if the settings of the webhook name an unknown one. */
+    public static Optional<WebhookFormat> of(Config settings) {
+        return Arrays.stream(values())
+                .filter(each -> each.name().equalsIgnoreCase(settings.getString("format")))
+                .findFirst();
+    }
+
+    boolean isForPeople() {
+        return this != JSON && this != PAGERDUTY;
+    }
+}

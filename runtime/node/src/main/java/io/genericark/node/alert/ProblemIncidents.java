@@ -1,0 +1,170 @@
+package io.genericark.node.alert;
+
+import io.genericark.alert.Alert;
+import io.genericark.alert.AlertKind;
+import io.genericark.core.Diagnostic;
+import io.genericark.core.MessageCode;
+import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.health.Problem;
+import io.genericark.node.alert.Incident.Certainty;
+import io.genericark.node.alert.Incident.Subject;
+import io.genericark.node.alert.Incident.Topic;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The problems of the cluster after one command. One begins when it has lasted, and ends when it has been gone for as long, so a finding
+ * that comes and goes is one incident. The return of a lost node is told at once.
+ */
+final class ProblemIncidents {
+    private final IncidentTable table;
+    private final LogPoint point;
+
+    /** Resources whose outage has an incident already. */
+    private final Set<String> told;
+
+    ProblemIncidents(IncidentTable table, LogPoint point) {
+        this.table = table;
+        this.point = point;
+        told = table.open(Topic.SERVICE).stream()
+                .flatMap(incident -> incident.subject().tags().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Finishes the incidents whose end is due. */
+    static void expire(IncidentTable table, Predicate<Notice> isDue) {
+        for (var incident : table.open(Topic.PROBLEM)) {
+            var end = incident.end();
+            if (end != null && isDue.test(end)) {
+                table.remove(incident);
+                if (incident.reported()) {
+                    table.add(end);
+                }
+            }
+        }
+    }
+
+    SortedMap<String, Problem> present() {
+        var present = new TreeMap<String, Problem>();
+        ClusterProblems.of(point.state()).forEach(problem -> present.putIfAbsent(problem.key(), problem));
+        return present;
+    }
+
+    void follow() {
+        expire(
+                table,
+                end -> end.dueMillis() <= point.now()
+                        || point.mayBeAfter(end.alert().endMillis(), Incidents.WARNING_MILLIS));
+        var present = present();
+        present.forEach((key, problem) -> {
+            var known = table.find(Topic.PROBLEM, key);
+            if (known.isPresent()) {
+                var incident = known.get().lastedUntil(point);
+                table.put(incident.updated(beginning(problem, incident.subject().noticedMillis())));
+            } else if (problem.kind() != Problem.Kind.OUTAGE || !told.contains(problem.subject())) {
+                table.put(begin(problem, point.certainty(point.state().index())));
+            }
+        });
+        for (var incident : table.open(Topic.PROBLEM)) {
+            var end = incident.end();
+            if (end != null) {
+                table.put(incident.ending(end.with(end.alert().with(outcome(incident)))));
+            } else if (!present.containsKey(incident.subject().key())) {
+                over(incident.lastedUntil(point));
+            }
+        }
+    }
+
+    Incident begin(Problem problem, Certainty certainty) {
+        var isLoss = problem.kind() == Problem.Kind.LOST_NODE;
+        var tags = !isLoss && Services.exists(point.state(), problem.subject())
+                ? List.of(problem.subject())
+                : List.<String>of();
+        return Incident.begin(
+                new Subject(
+                        Topic.PROBLEM, problem.key(), tags, point.atMillis(), problem.kind() == Problem.Kind.FINDING),
+                beginning(problem, point.atMillis()),
+                isLoss ? Incidents.SHORT_MILLIS : Incidents.WARNING_MILLIS,
+                certainty,
+                point);
+    }
+
+    private Notice beginning(Problem problem, long atMillis) {
+        var id = point.notice("begin " + problem.key());
+        var kinds = kinds(problem);
+        var unreached = problem.what()
+                .parts()
+                .filter(part -> part.is(MessageCode.DESTINATION_UNREACHED))
+                .map(part -> part.values().getFirst().text())
+                .toList();
+        return Notice.single(
+                        id,
+                        Alert.begun(id.toString(), kinds.getFirst(), problem.subject(), problem.diagnostic(), atMillis))
+                .with(Audience.of(kinds, problem.severity()).without(unreached));
+    }
+
+    /** A service that should run and does not is a failure, whatever has led to that. */
+    private List<AlertKind> kinds(Problem problem) {
+        var name = problem.subject();
+        var isOutage = switch (problem.kind()) {
+            case OUTAGE -> true;
+            case STATE -> problem.severity() == Severity.ERROR;
+            case LOST_NODE, FINDING -> false;
+        };
+        if (isOutage
+                && !told.contains(name)
+                && Services.isWanted(point.state(), name)
+                && !Services.runs(point.state(), name)) {
+            return List.of(AlertKind.WARNING, AlertKind.FAILURE);
+        }
+        return List.of(problem.kind() == Problem.Kind.LOST_NODE ? AlertKind.LOST_NODE : AlertKind.WARNING);
+    }
+
+    /** Two short switchovers or restarts are no incident. */
+    private void over(Incident incident) {
+        var begun = incident.beginning().alert();
+        var id = point.notice("end " + incident.subject().key());
+        var lasted = Span.text(begun.atMillis(), point.atMillis());
+        if (begun.kind() == AlertKind.LOST_NODE) {
+            var alert = returned(begun, lasted);
+            table.remove(incident);
+            table.add(incident.reported() ? incident.beginning().endedBy(id, alert) : Notice.single(id, alert));
+        } else if (incident.reported() || incident.subject().mayFlap()) {
+            var text = new Diagnostic(
+                    incident.beginning().audience().severity(), "over after " + lasted + ": " + begun.what(), "", "");
+            var end = incident.beginning()
+                    .endedBy(id, ended(begun, text).with(outcome(incident)))
+                    .due(point.now() + Incidents.WARNING_MILLIS);
+            table.put(incident.ending(incident.reported() ? end : end.with(Audience.NOBODY)));
+        } else {
+            table.remove(incident);
+        }
+    }
+
+    private Alert.Outcome outcome(Incident incident) {
+        var runs = incident.subject().tags().stream().allMatch(tag -> Services.runs(point.state(), tag));
+        return runs ? Alert.Outcome.RECOVERED : Alert.Outcome.CLOSED;
+    }
+
+    private Alert returned(Alert begun, String lasted) {
+        var node = begun.subject();
+        var isMember = point.state().nodes().containsKey(new NodeId(node));
+        var text = Diagnostic.error(
+                isMember
+                        ? node + " is back after " + lasted
+                        : node + ", which was lost, is no node of the cluster any more",
+                "",
+                "ark node list");
+        return ended(begun, text).with(isMember ? Alert.Outcome.RECOVERED : Alert.Outcome.CLOSED);
+    }
+
+    private Alert ended(Alert begun, Diagnostic text) {
+        return Alert.ended(begun.id(), begun.kind(), begun.subject(), text, begun.atMillis(), point.atMillis());
+    }
+}

@@ -1,0 +1,153 @@
+package io.genericark.node.alert;
+
+import io.genericark.alert.Alert;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
+import io.genericark.core.history.Operation;
+import io.genericark.core.history.OperationId;
+import io.genericark.core.history.OperationKind;
+import io.genericark.core.history.OperationResult;
+import io.genericark.node.alert.Incident.Certainty;
+import io.genericark.node.alert.Incident.Subject;
+import io.genericark.node.alert.Incident.Topic;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The outages of services after one command. An outage begins with an operation, but lasts through all that replace it, until the service is
+ * as the operator wants it: running, or stopped.
+ */
+final class ServiceIncidents {
+    private final IncidentTable table;
+    private final LogPoint point;
+
+    /** The operations for which an incident speaks. */
+    private final Set<OperationId> covered = new TreeSet<>();
+
+    ServiceIncidents(IncidentTable table, LogPoint point) {
+        this.table = table;
+        this.point = point;
+    }
+
+    void follow(List<Operation> going, List<Operation> ended) {
+        var goingByTag = byTag(going.stream());
+        var doneByTag = byTag(
+                ended.stream().filter(each -> isNews(each) && !isCount(each) && each.kind() != OperationKind.CHANGE));
+        for (var before : table.open(Topic.SERVICE)) {
+            var incident = before.lastedUntil(point);
+            var operations = of(incident, goingByTag).toList();
+            if (operations.isEmpty()) {
+                end(incident, of(incident, doneByTag).findFirst());
+            } else {
+                operations.forEach(operation -> covered.add(operation.id()));
+                goOn(incident, operations.getFirst());
+            }
+        }
+        going.stream()
+                .filter(operation ->
+                        !covered.contains(operation.id()) && ServiceAlerts.isOutage(operation, point.state()))
+                .forEach(operation -> begin(
+                                operation, point.certainty(operation.id().index()))
+                        .ifPresent(each -> goOn(each, operation)));
+        ended.stream()
+                .filter(operation -> isNews(operation) && !covered.contains(operation.id()))
+                .forEach(this::tell);
+    }
+
+    private static Map<String, Operation> byTag(Stream<Operation> operations) {
+        var byTag = new TreeMap<String, Operation>();
+        operations.forEach(operation -> operation.tags().forEach(tag -> byTag.put(tag.value(), operation)));
+        return byTag;
+    }
+
+    private static Stream<Operation> of(Incident incident, Map<String, Operation> byTag) {
+        return incident.subject().tags().stream().map(byTag::get).filter(Objects::nonNull);
+    }
+
+    /** The incident that an operation would be; empty if nothing of its service should run. */
+    Optional<Incident> begin(Operation operation, Certainty certainty) {
+        var wanted = operation.tags().stream()
+                .map(Tag::value)
+                .filter(tag -> Services.isWanted(point.state(), tag))
+                .toList();
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        var subject = new Subject(Topic.SERVICE, wanted.getFirst(), wanted, operation.noticedMillis(), false);
+        return Optional.of(Incident.begin(
+                subject, present(operation, operation.id().toString()), Incidents.SHORT_MILLIS, certainty, point));
+    }
+
+    private Notice present(Operation operation, String id) {
+        return Notice.single(point.notice("begin " + id), ServiceAlerts.begun(operation, point.state()))
+                .with(Audience.of(ServiceAlerts.kinds(operation, point.state()), Severity.ERROR));
+    }
+
+    private void goOn(Incident incident, Operation operation) {
+        if (!incident.reported() && operation.kind() == OperationKind.REMOVE) {
+            table.remove(incident);
+        } else if (ServiceAlerts.isHopeless(operation, point.state())) {
+            table.put(incident.escalated(present(operation, incident.id())));
+        } else if (ServiceAlerts.isFailure(operation.kind()) || operation.result() == OperationResult.NOWHERE) {
+            table.put(incident.updated(present(operation, incident.id())));
+        } else {
+            table.put(incident);
+        }
+    }
+
+    /** @param last empty if this node has missed it, or the history only counts it */
+    private void end(Incident incident, Optional<Operation> last) {
+        table.remove(incident);
+        if (!incident.reported()) {
+            return;
+        }
+        var own = last.filter(operation -> operation.id().toString().equals(incident.id()));
+        last.filter(operation ->
+                        own.isPresent() || operation.by().isEmpty() || ServiceAlerts.isFailure(operation.kind()))
+                .ifPresent(operation -> covered.add(operation.id()));
+        var begun = incident.beginning().alert();
+        var stopped = Stream.concat(
+                        Stream.of(begun.subject()).filter(incident.subject().tags()::contains),
+                        incident.subject().tags().stream())
+                .filter(tag -> !Services.isWanted(point.state(), tag))
+                .findFirst();
+        var alert = stopped.map(tag -> ServiceAlerts.stopped(begun, tag, last, point))
+                .or(() -> own.map(operation -> ServiceAlerts.ended(operation, point.state(), Severity.ERROR)))
+                .orElseGet(() -> ServiceAlerts.back(begun, point.atMillis()));
+        table.add(incident.beginning().endedBy(point.notice("end " + incident.id()), alert));
+    }
+
+    /** An operation that was over before it needed a beginning. */
+    private void tell(Operation operation) {
+        var isFailure = ServiceAlerts.isFailure(operation.kind());
+        var alert = ServiceAlerts.ended(operation, point.state(), isFailure ? Severity.WARNING : Severity.INFO);
+        var isDown = isFailure && !Services.runs(point.state(), operation.subject());
+        var id = point.notice("end " + operation.id());
+        if (isCount(operation)) {
+            var count = alert.partOf(operation.id() + "-repeated", 0);
+            table.add(Notice.single(id, isDown ? count.with(Alert.Outcome.CLOSED) : count));
+        } else if (!isDown) {
+            table.add(Notice.single(id, alert));
+        }
+    }
+
+    /** The history counts what repeats all the time, and lists the count an hour later, under the id of the first one in it. */
+    private boolean isCount(Operation operation) {
+        return operation.endMillis() != point.atMillis();
+    }
+
+    /** A lost node and a failed drill are problems, and a suspicion without consequences is nothing that people can act on. */
+    private static boolean isNews(Operation operation) {
+        var kind = operation.kind();
+        return operation.result() == OperationResult.DONE
+                && kind != OperationKind.NODE_LOST
+                && kind != OperationKind.NODE_SUSPECTED
+                && kind != OperationKind.DRILL;
+    }
+}

@@ -1,0 +1,30 @@
+package io.genericark.node.alert;
+
+import io.genericark.core.Tag;
+import io.genericark.core.health.ClusterView;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
+
+/** What alerts need to know about a resource, which may have been deleted. Pure. */
+final class Services {
+    private Services() {}
+
+    /** Alerts name nodes and clusters in the same place, so any text may be asked for. */
+    static boolean exists(ClusterState state, String name) {
+        return !name.isBlank() && state.resources().containsKey(new Tag(name));
+    }
+
+    static boolean isWanted(ClusterState state, String name) {
+        var resource = exists(state, name) ? state.resources().get(new Tag(name)) : null;
+        return resource != null && resource.wanted();
+    }
+
+    /** It is in service, with everything of its hierarchy that should be. */
+    static boolean runs(ClusterState state, String name) {
+        if (!isWanted(state, name)) {
+            return false;
+        }
+        var tag = new Tag(name);
+        return ClusterView.withoutClock(state).inService(Hierarchies.of(state, tag), state.placementOf(tag));
+    }
+}
