@@ -158,7 +158,7 @@ public record Alert(
                 isOpen ? 0 : last.endMillis,
                 listed(alerts),
                 isRecovered ? Outcome.RECOVERED : Outcome.NONE,
-                last.sequence + last.state.ordinal(),
+                last.state == State.ENDED ? last.sequence + 1 : last.sequence,
                 false);
     }
 

@@ -38,7 +38,8 @@ final class ServiceAlerts {
 
     /** What to tell while the operation goes on. */
     static Alert begun(Operation operation, ClusterState state) {
-        var text = blocked(operation, state).orElseGet(() -> progress(operation, state));
+        var blocked = blocked(operation, state);
+        var text = blocked.isPresent() ? blocked.get() : progress(operation, state);
         return Alert.begun(operation.id().toString(), kind(operation), operation.subject(), text, operation.atMillis());
     }
 

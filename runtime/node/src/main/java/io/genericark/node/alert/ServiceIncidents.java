@@ -12,7 +12,6 @@ import io.genericark.node.alert.Incident.Subject;
 import io.genericark.node.alert.Incident.Topic;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,7 +66,7 @@ final class ServiceIncidents {
     }
 
     private static Stream<Operation> of(Incident incident, Map<String, Operation> byTag) {
-        return incident.subject().tags().stream().map(byTag::get).filter(Objects::nonNull);
+        return incident.subject().tags().stream().flatMap(tag -> Stream.ofNullable(byTag.get(tag)));
     }
 
     /** The incident that an operation would be; empty if nothing of its service should run. */
@@ -117,9 +116,11 @@ final class ServiceIncidents {
                         incident.subject().tags().stream())
                 .filter(tag -> !Services.isWanted(point.state(), tag))
                 .findFirst();
-        var alert = stopped.map(tag -> ServiceAlerts.stopped(begun, tag, last, point))
-                .or(() -> own.map(operation -> ServiceAlerts.ended(operation, point.state(), Severity.ERROR)))
-                .orElseGet(() -> ServiceAlerts.back(begun, point.atMillis()));
+        var alert = stopped.isPresent()
+                ? ServiceAlerts.stopped(begun, stopped.get(), last, point)
+                : own.isPresent()
+                        ? ServiceAlerts.ended(own.get(), point.state(), Severity.ERROR)
+                        : ServiceAlerts.back(begun, point.atMillis());
         table.add(incident.beginning().endedBy(point.notice("end " + incident.id()), alert));
     }
 
