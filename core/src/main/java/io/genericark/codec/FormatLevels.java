@@ -7,6 +7,7 @@ import io.genericark.core.drill.Drills;
 import io.genericark.core.kit.ClusterKits;
 import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.OperatingSystem;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.placement.LastOwner;
 import io.genericark.core.placement.Phase;
@@ -22,6 +23,7 @@ import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.ClusterStore;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.Fencing;
 import io.genericark.core.state.Lineage;
@@ -84,6 +86,9 @@ public final class FormatLevels {
             new NewProperty(7, Drill.class, "services", new TreeSet<>()),
             new NewProperty(7, Command.CancelDrill.class, "seen", DrillResult.PASSED),
             new NewProperty(7, ClusterNode.class, "afterStandby", NodeMode.ONLINE),
+            new NewProperty(8, ClusterNode.class, "drain", Drain.SAFE),
+            new NewProperty(8, Command.SetMode.class, "drain", Drain.SAFE),
+            new NewProperty(8, FailoverPolicy.class, "failedStop", FailedStop.BLOCK),
             new NewProperty(7, Reconfiguration.class, "stopped", false),
             new NewProperty(6, FailoverPolicy.class, "rtoMillis", 0L),
             new NewProperty(6, Command.Report.class, "silentMillis", 0L),

@@ -138,6 +138,18 @@ public enum Safeguard {
     HEALTH_RETURNS_SLOWLY,
     /** What is in maintenance is started on no other node, unless an operator asks for it. */
     MAINTENANCE_MOVES_NOTHING,
+    /** While one resource is in maintenance, no failure in its hierarchy leads to a recover or a failover. */
+    MAINTENANCE_COVERS_SERVICE,
+    /** A drain that is not forced moves a hierarchy only if it and its neighbours have a node to go to. */
+    DRAIN_STRANDS_NOTHING,
+    /** A failure on a node prevents a switchback to it, however old it is. */
+    FAILURE_PREVENTS_SWITCHBACK,
+    /** A stop of the cluster remembers the node of each hierarchy. */
+    STOP_REMEMBERS_OWNER,
+    /** An operator can call off a release that is blocked. */
+    BLOCKED_RELEASE_RETURNS,
+    /** The owner then continues under a new epoch, so that a late report of that release does not count for the next one. */
+    RETURN_HAS_NEW_EPOCH,
     /** What runs is checked, recovered and removed with the parameters that it was restored with. */
     KEEPS_RESTORED_PARAMETERS,
     /** What a node left running without a lease is started on no other node, until that node is back or an operator confirms that it is off. */

@@ -14,6 +14,7 @@ import io.genericark.core.kit.KitReport;
 import io.genericark.core.kit.KitVersion;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
@@ -26,6 +27,7 @@ import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Switchback;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.FencingMode;
 import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.HealthVerdict;
@@ -69,7 +71,8 @@ final class CommandText {
             case "cancel" -> new Command.CancelSwitchover(tag(w));
             case "restart" -> new Command.Restart(tag(w));
             case "clear-failures" -> new Command.ClearFailures(tag(w));
-            case "standby" -> new Command.SetMode(node(w), NodeMode.STANDBY);
+            case "standby" ->
+                new Command.SetMode(node(w), NodeMode.STANDBY, w.takes("--force") ? Drain.FORCED : Drain.SAFE);
             case "online" -> new Command.SetMode(node(w), NodeMode.ONLINE);
             case "end" -> {
                 var mode = w.nextOf(NodeMode.class);
@@ -186,6 +189,10 @@ final class CommandText {
                 var n = living(w);
                 yield new Command.GiveUp(n.node, n.incarnation, epoch(w), tag(w), action(w), w.next());
             }
+            case "report-blocked" -> {
+                var n = living(w);
+                yield new Command.ReportBlocked(n.node, n.incarnation, epoch(w), tag(w), w.next());
+            }
             case "released" -> {
                 var n = living(w);
                 yield new Command.Released(n.node, n.incarnation, epoch(w), tag(w));
@@ -294,6 +301,7 @@ final class CommandText {
             policy = switch (pair[0]) {
                 case "delay" -> policy.withSwitchbackDelayMillis(w.millis(pair[1]));
                 case "timeout" -> policy.withAnswerMillis(w.millis(pair[1]));
+                case "failed-stop" -> policy.with(w.constant(FailedStop.class, pair[1]));
                 case "rto" -> policy.withRtoMillis(w.millis(pair[1]));
                 case "default" -> policy.with(w.constant(FailoverAnswer.class, pair[1]));
                 default -> throw w.wrong("no failover policy " + pair[0]);

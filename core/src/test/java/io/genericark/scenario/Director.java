@@ -10,6 +10,7 @@ import io.genericark.core.health.ClusterView;
 import io.genericark.core.health.LocalKnowledge;
 import io.genericark.core.node.NodeEvent;
 import io.genericark.core.node.QuorumLoss;
+import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.core.state.StoreTiming;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ final class Director {
             }
         }
         return stage.trace.take();
+    }
+
+    /** The state after each command so far. */
+    List<ClusterState> states() {
+        return stage.log.states();
     }
 
     List<ClusterEvent> events() {

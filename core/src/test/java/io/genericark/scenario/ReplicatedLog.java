@@ -17,6 +17,7 @@ import java.util.List;
 /** A log that commits every command at once, and applies it to the cluster state. {@link Stage} decides whether a command reaches it. */
 final class ReplicatedLog {
     private final List<ClusterEvent> events = new ArrayList<>();
+    private final List<ClusterState> states = new ArrayList<>();
     private final Schedule schedule;
     private final Trace trace;
     private final List<Operation> ended = new ArrayList<>();
@@ -32,6 +33,10 @@ final class ReplicatedLog {
         return state;
     }
 
+    List<ClusterState> states() {
+        return states;
+    }
+
     List<ClusterEvent> events() {
         return events;
     }
@@ -44,6 +49,7 @@ final class ReplicatedLog {
         open = history.open();
         ended.addAll(history.ended());
         state = applied.state();
+        states.add(state);
         events.addAll(applied.events());
         applied.events().forEach(e -> trace.event("log", e.severity(), e.text()));
         var refusal = applied.refusal();

@@ -114,4 +114,24 @@ class MaintenanceTurnTest {
         assertThat(back.code()).isEqualTo(Exit.OK.code());
         assertThat(mode(A)).isEqualTo(NodeMode.ONLINE);
     }
+
+    @Test
+    void aDrainedNodeTakesItsTurnAndStaysDrained() {
+        cluster.submit(new SetMode(B, NodeMode.STANDBY));
+
+        var drained = ark(() -> {}, "node", "maintenance", "node-b", "on", "--wait", "1m");
+        var other = ark(() -> {}, "node", "maintenance", "node-a", "on", "--wait", "1m");
+
+        assertThat(drained.code()).isEqualTo(Exit.OK.code());
+        assertThat(other.code()).isEqualTo(Exit.WAITED_TOO_LONG.code());
+        assertThat(other.err()).contains("node-b is in maintenance");
+
+        assertThat(ark(() -> {}, "node", "maintenance", "node-b", "off", "--wait", "1m")
+                        .code())
+                .isEqualTo(Exit.OK.code());
+        assertThat(ark(() -> {}, "node", "maintenance", "node-a", "on", "--wait", "1m")
+                        .code())
+                .isEqualTo(Exit.OK.code());
+        assertThat(mode(B)).isEqualTo(NodeMode.STANDBY);
+    }
 }

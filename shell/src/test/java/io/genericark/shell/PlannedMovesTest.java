@@ -2,7 +2,11 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.core.Tag;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.Resource;
 import io.genericark.shell.session.Exit;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +67,19 @@ class PlannedMovesTest extends WithWebService {
         assertThat(drained.code()).isEqualTo(Exit.REFUSED.code());
         assertThat(drained.err()).contains("web would not move from node-a");
         assertThat(ark("node show node-a").out()).doesNotContain("drained");
+    }
+
+    @Test
+    void drainRefusesToPushANeighbourOutOfService() {
+        cluster.submit(new Command.CreateResource(Resource.of(new Tag("batch"), "dummy", "batch", new TreeMap<>())));
+        ark("resource set batch --policy never-with=web");
+        assertThat(ark("resource start batch").out()).contains("batch is in service on node-b");
+
+        var drained = ark("node drain node-a --yes");
+
+        assertThat(drained.code()).isEqualTo(Exit.REFUSED.code());
+        assertThat(drained.err()).contains("web would not move from node-a", "no node could take batch any more");
+        assertThat(owner()).isEqualTo("node-a");
     }
 
     @Test

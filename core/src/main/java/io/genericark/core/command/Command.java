@@ -28,6 +28,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.FencingSettings;
@@ -246,7 +247,12 @@ public sealed interface Command {
             String reason)
             implements Command {}
 
-    record SetMode(NodeId node, NodeMode mode) implements OperatorCommand {}
+    /** @param drain matters only for the mode {@code STANDBY} */
+    record SetMode(NodeId node, NodeMode mode, Drain drain) implements OperatorCommand {
+        public SetMode(NodeId node, NodeMode mode) {
+            this(node, mode, Drain.SAFE);
+        }
+    }
 
     /** Ends the standby or the maintenance of the node, and leaves the other as it is. */
     record EndMode(NodeId node, NodeMode mode) implements OperatorCommand {}
@@ -334,7 +340,7 @@ public sealed interface Command {
     record ScheduleSwitchover(Tag tag, NodeId to, long atMillis, String time, String reason, KitOverride overlook)
             implements OperatorCommand {}
 
-    /** Forgets the switchover of the hierarchy that is scheduled or being prepared, also one that has not taken place. */
+    /** Forgets the switchover of the hierarchy that is scheduled, missed or being prepared, or calls off one that is blocked. */
     record CancelSwitchover(Tag tag) implements OperatorCommand {}
 
     /**

@@ -1,7 +1,8 @@
 package io.genericark.core.health;
 
 import io.genericark.core.Message;
-import io.genericark.core.Timing;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -10,6 +11,7 @@ import io.genericark.core.state.StoreChange;
 import io.genericark.core.state.StoreProblems;
 import io.genericark.core.state.TimingChange;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Changes of the cluster itself that wait for something, with the commands that finish or undo them. */
@@ -37,7 +39,7 @@ public final class ChangeProblems {
                 "store change",
                 state.cluster(),
                 StoreProblems.beingAdded(change.address()),
-                Message.of("keep both nodes running, and follow the change: ark history events -f"));
+                Advice.steps("keep both nodes running, and follow the change: {}", Remedies.followEvents()));
     }
 
     private static Problem unfinished(ClusterState state, TimingChange change) {
@@ -46,12 +48,10 @@ public final class ChangeProblems {
                 "timing",
                 state.cluster(),
                 progress(state, change),
-                Message.of("ark node list; to withdraw it: ark cluster set timing {}", arguments(state.timing())));
-    }
-
-    private static String arguments(Timing timing) {
-        return "heartbeat=" + timing.heartbeatMillis() + "ms lease=" + timing.leaseMillis() + "ms fence="
-                + timing.fenceMillis() + "ms drift=" + timing.driftPpm() / 1e6;
+                Advice.choice(
+                        "{}; to withdraw it: {}",
+                        Remedies.inspect("ark node list"),
+                        Remedies.setTiming(state.timing())));
     }
 
     /** How far the change has come. */
@@ -89,14 +89,17 @@ public final class ChangeProblems {
     private static Problem unfinished(ClusterState state, NodeChange change) {
         var step = change.next(state);
         var adds = step == NodeChange.Step.ADD || step == NodeChange.Step.JOIN;
-        var node = String.valueOf(adds ? change.adding() : change.removing());
+        var node = Objects.requireNonNull(adds ? change.adding() : change.removing());
         return Problem.warning(
                 Kind.STATE,
                 "change " + node,
                 node,
                 progress(state, change),
                 adds
-                        ? Message.of("systemctl start ark on {}; to undo it: ark node remove {}", node, node)
-                        : Message.of("ark history events -f; to undo it: ark node add {}", node));
+                        ? Advice.choice("{}; to undo it: {}", Remedies.startArk(node), Remedies.removeNode(node))
+                        : Advice.choice(
+                                "{}; to undo it: {}",
+                                Remedies.followEvents(),
+                                Remedies.decide("ark node add {}", node)));
     }
 }

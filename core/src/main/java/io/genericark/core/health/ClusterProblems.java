@@ -7,6 +7,9 @@ import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
@@ -88,14 +91,19 @@ public final class ClusterProblems {
         var used = limit.usedIn(state);
         if (used > limit.most()) {
             var what = Message.of("the cluster is over a limit: {}", limit.describe(used));
-            found.add(Problem.warning(Kind.FINDING, "limit " + limit, state.cluster(), what, limit.advice(state)));
+            found.add(Problem.warning(
+                    Kind.FINDING,
+                    "limit " + limit,
+                    state.cluster(),
+                    what,
+                    Advice.of(new Remedy.Decision(limit.advice(state)))));
         }
     }
 
     private void node(ClusterNode node) {
         var id = node.id();
-        var why = Message.of("ark why {}", id);
-        var start = Message.of("systemctl start ark on that machine");
+
+        var start = Remedies.work(Remedy.Task.START_NODE, id, "systemctl start ark on that machine");
         switch (node.presence()) {
             case LOST -> found.add(FencingProblems.lost(state, id, cause(node)));
             case ABSENT -> {
@@ -104,15 +112,14 @@ public final class ClusterProblems {
                 }
             }
             case LEFT -> presence("stopped", id, Message.of("{} was stopped", id), start);
-            case LEAVING ->
-                presence("leaving", id, Message.of(MessageCode.NODE_STOPPING, id), Message.of("ark history events -f"));
+            case LEAVING -> presence("leaving", id, Message.of(MessageCode.NODE_STOPPING, id), Remedies.followEvents());
             case JOINED -> {
                 if (!node.suspectedBy().isEmpty()) {
                     presence(
                             "suspected",
                             id,
                             Message.of("{} is suspected by {}, no majority yet", id, Message.words(node.suspectedBy())),
-                            why);
+                            Remedies.why(id));
                 }
             }
         }
@@ -123,8 +130,8 @@ public final class ClusterProblems {
         return node.cause().text().isEmpty() ? Problem.NONE : view.withAge(node.cause(), node.sinceMillis());
     }
 
-    private void presence(String word, NodeId id, Message what, Message next) {
-        found.add(Problem.warning(Kind.STATE, word + " " + id, id, what, next));
+    private void presence(String word, NodeId id, Message what, Remedy next) {
+        found.add(Problem.warning(Kind.STATE, word + " " + id, id, what, Advice.of(next)));
     }
 
     private Stream<Problem> machines() {
@@ -135,7 +142,8 @@ public final class ClusterProblems {
     }
 
     private static Problem machine(NodeId node, Diagnostic found) {
-        var usual = Diagnostic.hasAdvice(found.why()) ? Problem.NONE : Message.of("ark node show {}", node);
+        var usual =
+                Diagnostic.hasAdvice(found.why()) ? Advice.NONE : Advice.of(Remedies.inspect("ark node show {}", node));
         return new Problem(
                 Kind.FINDING,
                 "problem " + node + " " + found.severity() + " " + LegacyTexts.worded(found.title()),
@@ -143,7 +151,7 @@ public final class ClusterProblems {
                 node.value(),
                 Message.of("on {}, {}", node, found.title()),
                 Message.unstructured(found.why()),
-                found.next().isEmpty() ? usual : Message.unstructured(found.next()));
+                found.next().isEmpty() ? usual : Advice.inWords(Message.unstructured(found.next())));
     }
 
     private void data(Tag tag) {
@@ -156,9 +164,15 @@ public final class ClusterProblems {
             var what = data.problem(tag, node, state.placementOf(tag).owner());
             if (what != null) {
                 var copy = data.copies().get(node);
-                var next = copy == null || copy.next().isEmpty() ? "ark data" : copy.next();
+                var usual = resource.wanted()
+                        ? ReplicationProblems.DATA_STATUS
+                        : Advice.choice(
+                                "{}; copies catch up only while it runs: {}",
+                                ReplicationProblems.DATA_STATUS,
+                                Remedies.start(tag));
+                var next = copy == null || copy.next().isEmpty() ? usual : Advice.inWords(Message.of(copy.next()));
                 var why = Message.unstructured(copy == null ? "no check has reported it" : copy.why());
-                found.add(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, Message.of(next))
+                found.add(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, next)
                         .because(why));
             }
         }
@@ -166,7 +180,7 @@ public final class ClusterProblems {
 
     /** Only a warning: nothing has failed yet. */
     public static Problem preflight(Tag tag, NodeId node, Diagnostic found) {
-        var again = Message.of("ark doctor --node {}", node);
+        var again = Remedies.inspect("ark doctor --node {}", node);
         var what = Message.of(
                 found.severity() == Severity.ERROR
                         ? "a restore of {} on {} would fail: {}"
@@ -174,8 +188,9 @@ public final class ClusterProblems {
                 tag,
                 node,
                 found.title());
-        var next =
-                found.next().isEmpty() ? again : Message.of("{}; then {}", Message.unstructured(found.next()), again);
+        var next = found.next().isEmpty()
+                ? Advice.of(again)
+                : Advice.steps("{}; then {}", Remedies.repair(Message.unstructured(found.next())), again);
         return Problem.warning(Kind.FINDING, "preflight " + tag + " " + node + " " + found.what(), tag, what, next)
                 .because(Message.unstructured(found.why()));
     }

@@ -2,6 +2,8 @@ package io.genericark.core.health;
 
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.drill.DrillPlan;
 import io.genericark.core.state.ClusterState;
 import java.util.Optional;
@@ -16,8 +18,10 @@ public final class DrillProblems {
     static Stream<Problem> of(ClusterState state) {
         return state.drills().failures().values().stream().map(drill -> {
             var tag = drill.plan().tag();
-            var next = Message.of(
-                    "ark drill report {}; once fixed, repeat the drill, or: ark resource clear {}", drill.id(), tag);
+            var next = Advice.steps(
+                    "{}; once fixed, repeat the drill, or: {}",
+                    Remedies.inspect("ark drill report {}", drill.id()),
+                    Remedies.clear(tag));
             return Problem.warning(Problem.Kind.FINDING, KEY + drill.id(), tag, drill.headline(), next)
                     .because(drill.why());
         });
@@ -33,7 +37,7 @@ public final class DrillProblems {
                         drill.plan().tag().value(),
                         drill.headline(),
                         Problem.NONE,
-                        Message.of("ark drill report {}", drill.id())));
+                        Advice.of(Remedies.inspect("ark drill report {}", drill.id()))));
     }
 
     /**

@@ -4,6 +4,9 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Fences;
@@ -20,7 +23,7 @@ import java.util.Optional;
 public final class FencingProblems {
     private FencingProblems() {}
 
-    /** Failed checks, and lost nodes that are not off yet although nothing waits for them. */
+    /** Failed checks, and lost nodes that are not off yet and for which no hierarchy reports that it waits. */
     static List<Problem> of(ClusterView view) {
         var fencing = view.state().fencing();
         if (fencing == null) {
@@ -31,7 +34,7 @@ public final class FencingProblems {
             var node = view.state().nodes().get(id);
             if (fence.state() == Fence.State.NEEDED
                     && node != null
-                    && node.leftovers().isEmpty()
+                    && !Fences.isAwaited(view.state(), id)
                     && (fence.attempt() != null || FencingNeed.of(view.state(), id) != FencingNeed.NONE)) {
                 problems.add(Problem.warning(
                         Kind.STATE,
@@ -103,7 +106,12 @@ public final class FencingProblems {
                 && FencingNeed.of(state, id) == FencingNeed.NONE) {
             reasons.add(Message.of("it is not shut down, because no other node would start its services"));
         }
-        var next = Message.of(by == null ? "ark why {}" : "start the machine of {}", id);
+        var next = by == null
+                ? Advice.choice(
+                        "{}; {}",
+                        Remedies.why(id),
+                        Remedies.work(Remedy.Task.START_NODE, id, "start ark or its machine again"))
+                : Advice.of(Remedies.work(Remedy.Task.START_NODE, id, "start the machine of {}", id));
         return Problem.error(Kind.LOST_NODE, "lost " + id, id, Message.of("{} is lost", id), next)
                 .because(Message.joined(reasons));
     }
@@ -122,12 +130,20 @@ public final class FencingProblems {
         return Message.unstructured(parts.isEmpty() ? "no node has begun to shut it down" : String.join("; ", parts));
     }
 
-    private static Message next(ClusterState state, NodeId node) {
+    private static Advice next(ClusterState state, NodeId node) {
+        var confirm = Remedies.confirmLost(state.node(node));
         if (Fences.hasWrongTarget(state, node)) {
-            return Message.of(
-                    "correct its parameters with ark cluster set fencing; or power it off yourself, then: ark node confirm-lost {}",
-                    node);
+            return Advice.choice(
+                    "correct its parameters with {}; or {}",
+                    Remedies.decide("ark cluster set fencing"),
+                    Advice.steps(
+                            "{}, then: {}",
+                            Remedies.work(Remedy.Task.POWER_OFF, node, "power it off yourself"),
+                            confirm));
         }
-        return Message.of("wait; or, if you are sure that it is off: ark node confirm-lost {}", node);
+        return Advice.steps(
+                "wait; or, {}: {}",
+                Remedies.work(Remedy.Task.POWER_OFF, node, "if you are sure that it is off"),
+                confirm);
     }
 }

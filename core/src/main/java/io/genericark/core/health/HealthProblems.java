@@ -4,17 +4,26 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.placement.ScheduledSwitchover;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.Drains;
 import io.genericark.core.rules.Handovers;
+import io.genericark.core.rules.Maintenance;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.NodeMode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,6 +42,12 @@ public final class HealthProblems {
         state.policies().switchovers().forEach((tag, switchover) -> found.add(scheduled(view, tag, switchover)));
         Hierarchies.withPlacement(state, placement -> placement.move() != null)
                 .forEach(hierarchy -> planned(state, hierarchy).ifPresent(found::add));
+        for (var node : state.nodes().values()) {
+            if (node.mode() == NodeMode.STANDBY) {
+                Hierarchies.withPlacement(state, placement -> node.id().equals(placement.owner()))
+                        .forEach(hierarchy -> notDrained(state, hierarchy).ifPresent(found::add));
+            }
+        }
         return found.stream();
     }
 
@@ -42,7 +57,10 @@ public final class HealthProblems {
                 .filter(each -> hierarchy.members().contains(each.getKey()))
                 .map(each -> scheduled(view, each.getKey(), each.getValue()));
         return Stream.of(
-                        staying(view.state(), hierarchy).stream(), planned(view.state(), hierarchy).stream(), scheduled)
+                        staying(view.state(), hierarchy).stream(),
+                        planned(view.state(), hierarchy).stream(),
+                        notDrained(view.state(), hierarchy).stream(),
+                        scheduled)
                 .flatMap(each -> each)
                 .toList();
     }
@@ -69,7 +87,8 @@ public final class HealthProblems {
                                         what,
                                         DurationText.in(verdict.leaveMillis() - view.nowMillis()))
                                 : what,
-                        Message.of("to choose the time yourself: ark switchover TAG --at TIME")));
+                        Advice.steps(
+                                "to choose the time yourself: {}", Remedies.decide("ark switchover TAG --at TIME"))));
             case RECOVERING ->
                 Optional.of(note(
                         key,
@@ -83,7 +102,8 @@ public final class HealthProblems {
                         key,
                         id,
                         what,
-                        Message.of("fix that on {}; the node then recovers by itself", id)));
+                        Advice.of(Remedies.work(
+                                Remedy.Task.REPAIR, id, "fix that on {}; the node then recovers by itself", id))));
         };
     }
 
@@ -98,8 +118,43 @@ public final class HealthProblems {
                                         "{} stays on the sick node {}",
                                         name,
                                         state.placementOf(name).owner()),
-                                Message.of("ark switchover {} --to NODE", name))
+                                Advice.of(Remedies.decide("ark switchover {} --to NODE", name)))
                         .because(why));
+    }
+
+    /** A service that a drain has left where it is, for another reason than a refusal. */
+    public static Optional<Problem> notDrained(ClusterState state, Hierarchy hierarchy) {
+        var name = hierarchy.name();
+        var placement = state.placementOf(name);
+        var id = placement.owner();
+        if (id == null
+                || placement.phase() != Phase.PLACED
+                || placement.move() != null
+                || state.node(id).mode() != NodeMode.STANDBY
+                || !state.has(Feature.SAFE_DRAINS)) {
+            return Optional.empty();
+        }
+        var what = Message.of("{} stays on the drained node {}", name, id);
+        var resume = Remedies.resume(id);
+        if (Maintenance.includes(state, hierarchy, id)) {
+            var next = Advice.choice(
+                    "{}; to end the drain: {}", Maintenance.end(state, hierarchy, state.node(id)), resume);
+            return Optional.of(Problem.warning(Kind.STATE, "drain " + name, name, what, next)
+                    .because(Message.of("it is in maintenance")));
+        }
+        var obstacles = state.nodes().values().stream()
+                .filter(node -> !node.id().equals(id))
+                .flatMap(node ->
+                        Drains.obstacle(state, hierarchy, node)
+                                .map(why -> Message.of("{}: {}", node.id(), why))
+                                .stream())
+                .toList();
+        var next = Advice.choice(
+                "it moves when a node can take it; to end the drain: {}; to stop it: {}",
+                resume,
+                Remedies.decide("ark node drain {} --force", id));
+        return Optional.of(
+                Problem.warning(Kind.STATE, "drain " + name, name, what, next).because(Message.joined(obstacles)));
     }
 
     /** A refusal is a warning while the cluster repeats the move, and if nobody was watching it. */
@@ -114,9 +169,11 @@ public final class HealthProblems {
             var what = Message.of("{} keeps running while its move to {} is prepared", name, move.to());
             return Optional.of(note("preparing " + name, name, what).because(move.cause()));
         }
-        var anyway = Message.of("to move it anyway: ark switchover {} --to {} --force", name, move.to());
+        var anyway = Advice.steps("to move it anyway: {}", Remedies.forceSwitchover(name, move.to()));
+        var fix = Remedies.repair(Message.of("fix that"));
         var force = move.kind() == PlannedMove.Kind.STANDBY
-                ? Message.of("{}; to end the drain: ark node resume {}", anyway, placement.owner())
+                ? Advice.choice(
+                        "{}; to end the drain: {}", anyway, Remedies.resume(Objects.requireNonNull(placement.owner())))
                 : anyway;
         var isWatched =
                 move.kind() == PlannedMove.Kind.SWITCHOVER || move.kind().isOfDrill();
@@ -128,15 +185,14 @@ public final class HealthProblems {
                 Message.of("{} keeps running on {}, because its move was refused", name, placement.owner()),
                 Message.joined(List.copyOf(new LinkedHashSet<>(move.refusals().values()))),
                 move.kind().isRequest()
-                        ? Message.of(
-                                "fix that, then ark switchover {} --to {}; {}; to dismiss this: ark switchover {} --cancel",
-                                name,
-                                move.to(),
+                        ? Advice.choice(
+                                "{}; {}; to dismiss this: {}",
+                                Advice.steps("{}, then {}", fix, Remedies.switchover(name, move.to())),
                                 force,
-                                name)
-                        : Message.of(
-                                "fix that, then wait for the next attempt, or ark resource clear {}; {}",
-                                name,
+                                Remedies.cancelSwitchover(name))
+                        : Advice.choice(
+                                "{}; {}",
+                                Advice.steps("{}, then wait for the next attempt, or {}", fix, Remedies.clear(name)),
                                 force)));
     }
 
@@ -167,14 +223,13 @@ public final class HealthProblems {
                         switchover.to(),
                         switchover.time(),
                         switchover.failure()),
-                Message.of(
-                        "ark switchover {} --to {}; or, to dismiss this: ark switchover {} --cancel",
-                        tag,
-                        switchover.to(),
-                        tag));
+                Advice.choice(
+                        "{}; or, to dismiss this: {}",
+                        Remedies.switchover(tag, switchover.to()),
+                        Remedies.cancelSwitchover(tag)));
     }
 
     private static Problem note(String key, Object subject, Message what) {
-        return new Problem(Kind.STATE, key, Severity.INFO, subject.toString(), what, Problem.NONE, Problem.NONE);
+        return new Problem(Kind.STATE, key, Severity.INFO, subject.toString(), what, Problem.NONE, Advice.NONE);
     }
 }

@@ -3,6 +3,8 @@ package io.genericark.core.health;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.rules.KitCompatibility;
@@ -32,7 +34,7 @@ public final class KitProblems {
                                 "kit " + node.id() + " " + fit.kit() + " " + fit.fit(),
                                 node.id(),
                                 Message.of("{}: {}{}", node.id(), fit.problem(), consequence(fit, tags)),
-                                remedy.apply(fit))));
+                                Advice.inWords(remedy.apply(fit)))));
                 var isReported = state.kits().reported(node.id(), node.incarnation()) != null;
                 state.kits().pushed().values().stream()
                         .filter(kit -> isReported && isWaitedFor(state, node.id(), kit))
@@ -69,7 +71,7 @@ public final class KitProblems {
                 "push " + node + " " + kit.name(),
                 node,
                 Message.of("{} has not written kit {}, pushed from {}; its log says why", node, kit.name(), kit.from()),
-                Message.of("ark kit show {}", kit.name()));
+                Advice.of(Remedies.inspect("ark kit show {}", kit.name())));
     }
 
     /** True when the node has joined, is a target of this push, and has not reported it as written. */

@@ -3,6 +3,7 @@ package io.genericark.core.health;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
+import io.genericark.core.advice.Advice;
 
 /**
  * Something that an operator should check.
@@ -11,10 +12,10 @@ import io.genericark.core.Severity;
  *     key never changes
  * @param subject the node or resource that has the problem
  * @param why empty when {@code what} includes it
- * @param next what to type; may be empty
+ * @param advice may be {@link Advice#NONE}
  */
 public record Problem(
-        Kind kind, String key, Severity severity, String subject, Message what, Message why, Message next) {
+        Kind kind, String key, Severity severity, String subject, Message what, Message why, Advice advice) {
     static final Message NONE = Message.of("");
 
     /** The origin of a problem, which decides how alerts treat it. */
@@ -37,19 +38,24 @@ public record Problem(
                 subject.toString(),
                 found.title(),
                 Message.unstructured(found.why()),
-                Message.unstructured(found.next()));
+                Advice.inWords(Message.unstructured(found.next())));
     }
 
-    static Problem error(Kind kind, String key, Object subject, Message what, Message next) {
+    static Problem error(Kind kind, String key, Object subject, Message what, Advice next) {
         return new Problem(kind, key, Severity.ERROR, subject.toString(), what, NONE, next);
     }
 
-    static Problem warning(Kind kind, String key, Object subject, Message what, Message next) {
+    static Problem warning(Kind kind, String key, Object subject, Message what, Advice next) {
         return new Problem(kind, key, Severity.WARNING, subject.toString(), what, NONE, next);
     }
 
     Problem because(Message reason) {
-        return new Problem(kind, key, severity, subject, what, reason, next);
+        return new Problem(kind, key, severity, subject, what, reason, advice);
+    }
+
+    /** What to do; may be empty. */
+    public Message next() {
+        return advice.text();
     }
 
     /** What is wrong, and why. */
@@ -59,7 +65,7 @@ public record Problem(
 
     /** What is wrong, why, and what to do next. */
     public Message message() {
-        return next.equals(NONE) ? text() : Message.of("{}. Next: {}", text(), next);
+        return next().isEmpty() ? text() : Message.of("{}. Next: {}", text(), next());
     }
 
     public String sentence() {
@@ -67,6 +73,6 @@ public record Problem(
     }
 
     public Diagnostic diagnostic() {
-        return new Diagnostic(severity, what, why.text(), next.text());
+        return new Diagnostic(severity, what, why.text(), next().text());
     }
 }

@@ -4,14 +4,21 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.ReleaseAdvice;
+import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
-import io.genericark.core.placement.ReleaseProgress;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.rules.BlockedReleases;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.UnreleasedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Problems of hierarchies that wait for a release. */
@@ -30,7 +37,7 @@ public final class ReleaseProblems {
                                 "blocked " + e.getKey(),
                                 e.getKey(),
                                 mayStillRun(owner, e.getKey(), e.getValue()),
-                                ReleaseProgress.next(owner, e.getKey())))
+                                next(state, owner, e.getKey())))
                         .toList();
     }
 
@@ -61,7 +68,7 @@ public final class ReleaseProblems {
                         "left " + id + " " + tag,
                         id,
                         sentence(id, tag, leftover),
-                        next(id, tag, leftover.until())));
+                        next(node, tag, leftover.until())));
             }
         });
         return left;
@@ -88,10 +95,40 @@ public final class ReleaseProblems {
         };
     }
 
-    private static Message next(NodeId node, Tag tag, UnreleasedResource.Until until) {
+    private static Advice next(ClusterNode node, Tag tag, UnreleasedResource.Until until) {
         return until == UnreleasedResource.Until.NOTICED
-                ? Message.of("if this does not change, restart the machine {}", node)
-                : UnreleasedResource.next(node, tag);
+                ? Advice.of(Remedies.work(
+                        Remedy.Task.RESTART_MACHINE,
+                        node.id(),
+                        "if this does not change, restart the machine {}",
+                        node.id()))
+                : ReleaseAdvice.left(node, tag);
+    }
+
+    private static Advice next(ClusterState state, NodeId owner, Tag tag) {
+        var onward = ReleaseAdvice.blocked(state.node(owner), tag);
+        return wayBack(state, owner, tag)
+                .map(back -> Advice.choice("{}; or put it back in service on {}: {}", onward, owner, back))
+                .orElse(onward);
+    }
+
+    /** The command that ends the reason for the stop. */
+    private static Optional<Remedy> wayBack(ClusterState state, NodeId owner, Tag tag) {
+        var hierarchy = Hierarchies.of(state, tag);
+        var placement = state.placementOf(tag);
+        var reason = BlockedReleases.reason(state, hierarchy);
+        if (!Objects.requireNonNull(state.resources().get(tag)).wanted()
+                && (placement.phase() == Phase.PLACED || BlockedReleases.canBeCalledOff(state, hierarchy))) {
+            return Optional.of(Remedies.start(tag));
+        }
+        return reason.map(each -> switch (each) {
+            case CLUSTER_STOP -> Remedies.startCluster();
+            case DRAIN -> Remedies.resume(owner);
+            case MOVE ->
+                placement.next() == null || owner.equals(placement.next())
+                        ? Remedies.start(Hierarchies.wantedName(state, hierarchy))
+                        : Remedies.cancelSwitchover(hierarchy.name());
+        });
     }
 
     private static Message mayStillRun(NodeId owner, Tag tag, String reason) {

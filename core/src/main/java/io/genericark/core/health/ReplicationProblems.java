@@ -3,6 +3,8 @@ package io.genericark.core.health;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.replication.ReplicationPolicy;
 import io.genericark.core.rules.Elections;
@@ -16,7 +18,7 @@ import java.util.Optional;
 
 /** Standbys that do not follow their primary, writes that wait for them, and replicated resources that would not fail over. */
 public final class ReplicationProblems {
-    private static final Message DATA_STATUS = Message.of("ark data");
+    static final Advice DATA_STATUS = Advice.of(Remedies.inspect("ark data"));
 
     private ReplicationProblems() {}
 
@@ -36,8 +38,7 @@ public final class ReplicationProblems {
                     && state.anyWanted(hierarchy)
                     && resource.priorities().size() > 1) {
                 var what = Message.of("{} would not fail over", Hierarchies.wantedName(state, hierarchy));
-                found.add(Problem.warning(
-                                Kind.STATE, "replication " + tag, tag, what, Message.of("ark resource start {}", tag))
+                found.add(Problem.warning(Kind.STATE, "replication " + tag, tag, what, Advice.of(Remedies.start(tag)))
                         .because(Message.of(
                                 "it moves only with {}, whose copies are not kept current while it is out of service",
                                 tag)));
@@ -56,8 +57,10 @@ public final class ReplicationProblems {
                 || replication.report().acknowledgers().count() == 0) {
             return Optional.empty();
         }
-        var next = Message.of(
-                "ark data; to go on without them: ark resource set {} --policy replication=synchronous", tag);
+        var next = Advice.choice(
+                "{}; to go on without them: {}",
+                DATA_STATUS,
+                Remedies.decide("ark resource set {} --policy replication=synchronous", tag));
         return Optional.of(Problem.error(Kind.STATE, "writes " + tag, tag, Message.of("writes to {} wait", tag), next)
                 .because(Message.of("too few replicas follow {} for replication=strict", owner)));
     }
@@ -86,7 +89,10 @@ public final class ReplicationProblems {
                 && following.stream().noneMatch(node -> ReplicationForecast.wouldBePromoted(state, tag, node))) {
             var what = Message.of("{} would not fail over", tag);
             var mayLose = policy.mode() == ReplicationPolicy.Mode.ASYNCHRONOUS;
-            var allow = Message.of("ark data; to allow more: ark resource set {} --policy accept-loss=AMOUNT", tag);
+            var allow = Advice.choice(
+                    "{}; to allow more: {}",
+                    DATA_STATUS,
+                    Remedies.decide("ark resource set {} --policy accept-loss=AMOUNT", tag));
             var why = mayLose
                     ? Message.of("no replica is within accept-loss={}", policy.acceptLoss())
                     : Message.of("only {} is known to have every acknowledged write", primary);

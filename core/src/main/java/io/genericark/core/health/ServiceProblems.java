@@ -3,8 +3,12 @@ package io.genericark.core.health;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
+import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.ReleaseAdvice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.Phase;
@@ -14,7 +18,7 @@ import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.Candidates;
 import io.genericark.core.rules.FailoverLimits;
 import io.genericark.core.rules.FailoverQuestions;
-import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.rules.Maintenance;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
@@ -58,7 +62,7 @@ public final class ServiceProblems {
                         "unprotected " + name,
                         name,
                         Message.of("{} is unprotected since ark was stopped on {}", name, where),
-                        UnprotectedServices.next(owner))
+                        ReleaseAdvice.unprotected(view.state().node(owner)))
                 .because(Message.of("no other node takes it over, even if that machine dies"));
     }
 
@@ -82,7 +86,8 @@ public final class ServiceProblems {
             underWay("waiting", name, Message.of("{} is not restored yet: {}", name, Message.unstructured(awaited)));
         } else if (placement.phase() == Phase.PLACED
                 && !view.inService(hierarchy, placement)
-                && !isAnyUnknown(hierarchy)) {
+                && !isAnyUnknown(hierarchy)
+                && !hasFailedInMaintenance(hierarchy, placement)) {
             underWay(
                     "restoring",
                     name,
@@ -94,24 +99,30 @@ public final class ServiceProblems {
                     "failures " + name,
                     name,
                     Message.of("{} failed on {}; it is not retried there until cleared", name, reasons(placement)),
-                    Message.of("ark resource clear {}", name)));
+                    Advice.of(Remedies.clear(name))));
         }
     }
 
     private Problem outOfService(Hierarchy hierarchy, Placement placement) {
         var name = hierarchy.name();
         var what = Message.of("{} is not in service on any node", name);
-        return Problem.error(Kind.OUTAGE, "nowhere " + name, name, what, next(hierarchy))
+        return Problem.error(Kind.OUTAGE, "nowhere " + name, name, what, OutageAdvice.of(view, hierarchy))
                 .because(nowhere(hierarchy, placement));
     }
 
     private void underWay(String step, Tag name, Message what) {
-        found.add(Problem.warning(Kind.OUTAGE, step + " " + name, name, what, Message.of("ark why {}", name)));
+        found.add(Problem.warning(Kind.OUTAGE, step + " " + name, name, what, Advice.of(Remedies.why(name))));
     }
 
     /** Such a resource is a problem of its own. */
     private boolean isAnyUnknown(Hierarchy hierarchy) {
         return hierarchy.members().stream().anyMatch(tag -> view.stateOf(tag) == ResourceState.ILLSTATE);
+    }
+
+    /** Nothing restores it then. */
+    private boolean hasFailedInMaintenance(Hierarchy hierarchy, Placement placement) {
+        return Maintenance.includes(state, hierarchy, Objects.requireNonNull(placement.owner()))
+                && hierarchy.members().stream().anyMatch(tag -> view.stateOf(tag) == ResourceState.OSF);
     }
 
     private Message nowhere(Hierarchy hierarchy, Placement placement) {
@@ -148,20 +159,6 @@ public final class ServiceProblems {
                 .orElse(question);
     }
 
-    /** After a fix, {@code clear} retries at once. */
-    private Message next(Hierarchy hierarchy) {
-        if (FailoverQuestions.isOpen(state, hierarchy)) {
-            return FailoverQuestions.next(hierarchy);
-        }
-        if (isClusterStopped(state)) {
-            return Message.of("ark cluster start");
-        }
-        return FailoverLimits.onRequest(state, hierarchy)
-                .map(to -> FailoverLimits.next(hierarchy, to))
-                .orElse(Message.of(
-                        view.millisToRetry(hierarchy) < 0 ? "ark why {}" : "ark resource clear {}", hierarchy.name()));
-    }
-
     private static Message reasons(Placement placement) {
         return placement.failedOn().entrySet().stream()
                 .map(e -> Message.of("{} ({})", e.getKey(), e.getValue()))
@@ -184,20 +181,25 @@ public final class ServiceProblems {
         }
         var status = state.statusOf(tag, owner);
         var note = Message.unstructured(notes.getOrDefault(tag, status.note()));
-        var check = Message.of("ark resource check {} --node {}", tag, owner);
+        var check = Advice.of(Remedies.inspect("ark resource check {} --node {}", tag, owner));
         var problem = switch (status.state()) {
             case ISU -> {
                 var what = Message.of("{} is in service with a warning on {}", tag, owner);
-                var next = Diagnostic.hasAdvice(note.text()) ? Problem.NONE : check;
-                yield Problem.warning(Kind.FINDING, "resource " + tag, tag, what, next);
+                var next = Diagnostic.hasAdvice(note.text()) ? Advice.NONE : check;
+                yield Problem.warning(Kind.FINDING, "resource " + tag, tag, what, orEndOfMaintenance(next, tag, owner));
             }
             case OSF -> {
                 var what = Message.of("{} has failed on {}", tag, owner);
-                yield Problem.error(Kind.OUTAGE, "failed " + tag, tag, what, Message.of("ark why {}", tag));
+                yield Problem.error(
+                        Kind.OUTAGE,
+                        "failed " + tag,
+                        tag,
+                        what,
+                        orEndOfMaintenance(Advice.of(Remedies.why(tag)), tag, owner));
             }
             case ILLSTATE -> {
                 var what = Message.of("the state of {} is unknown on {}", tag, owner);
-                yield Problem.error(Kind.STATE, "unknown " + tag, tag, what, check);
+                yield Problem.error(Kind.STATE, "unknown " + tag, tag, what, orEndOfMaintenance(check, tag, owner));
             }
             case ISP, OSU -> null; // as it should be, or a problem of its hierarchy
         };
@@ -206,11 +208,23 @@ public final class ServiceProblems {
         }
     }
 
+    /** The cluster does nothing about a resource while its service is in maintenance. */
+    private Advice orEndOfMaintenance(Advice usual, Tag tag, NodeId owner) {
+        var hierarchy = Hierarchies.of(state, tag);
+        if (!Maintenance.includes(state, hierarchy, owner)
+                || state.placementOf(tag).phase() != Phase.PLACED) {
+            return usual;
+        }
+        return Advice.steps(
+                "nothing is recovered or moved during the maintenance; to end it: {}",
+                Maintenance.end(state, hierarchy, state.node(owner)));
+    }
+
     static Stream<Problem> notes(ClusterState state) {
         var what = Message.of("the cluster is stopped: no service starts until ark cluster start");
         return state.isStopped()
                 ? Stream.of(new Problem(
-                        Kind.STATE, "cluster stop", Severity.INFO, state.cluster(), what, Problem.NONE, Problem.NONE))
+                        Kind.STATE, "cluster stop", Severity.INFO, state.cluster(), what, Problem.NONE, Advice.NONE))
                 : Stream.empty();
     }
 

@@ -2,6 +2,8 @@ package io.genericark.core.health;
 
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlacementPolicies;
@@ -55,7 +57,10 @@ final class StandbyProblems {
                         "voters",
                         state.cluster(),
                         Message.of("no service can fail over"),
-                        Message.of("ark cluster store add; or add a third node: ark node add NAME ADDRESS"))
+                        Advice.choice(
+                                "{}; or add a third node: {}",
+                                Remedies.decide("ark cluster store add"),
+                                Remedies.decide("ark node add NAME ADDRESS")))
                 .because(Message.of("of two voters, neither has quorum without the other"));
     }
 
@@ -85,9 +90,7 @@ final class StandbyProblems {
         return standbys.stream()
                 .filter(node -> node.mode() != NodeMode.ONLINE && node.presence() == MembershipState.JOINED)
                 .findFirst()
-                .map(node -> Message.of(
-                        node.mode() == NodeMode.STANDBY ? "ark node resume {}" : "ark node maintenance {} off",
-                        node.id()))
+                .map(node -> Advice.of(Remedies.endMode(node)))
                 .map(next -> problem(hierarchy, Message.joined(obstacles), next));
     }
 
@@ -100,15 +103,13 @@ final class StandbyProblems {
         return Optional.of(problem(
                 hierarchy,
                 Message.of("{} was removed from the cluster", removed.get(root.tag())),
-                Message.of(
-                        "ark resource extend {} NODE:PRIORITY; or, to keep it on one node: ark resource extend {} {}:{}",
-                        root.tag(),
-                        root.tag(),
-                        owner,
-                        root.priorities().get(owner))));
+                Advice.choice(
+                        "{}; or, to keep it on one node: {}",
+                        Remedies.decide("ark resource extend {} NODE:PRIORITY", root.tag()),
+                        Remedies.extend(root.tag(), owner, root.priorities().getOrDefault(owner, 1)))));
     }
 
-    private static Problem problem(Hierarchy hierarchy, Message why, Message next) {
+    private static Problem problem(Hierarchy hierarchy, Message why, Advice next) {
         var name = hierarchy.name();
         return Problem.warning(Kind.STATE, "standby " + name, name, Message.of("{} has no standby", name), next)
                 .because(why);

@@ -3,6 +3,8 @@ package io.genericark.core.health;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.ImpliedDependencies;
 import io.genericark.core.resource.MissingDependency;
@@ -50,7 +52,7 @@ public final class StorageProblems {
                 missing.parent().value(),
                 missing.what(),
                 missing.why(),
-                missing.next());
+                Advice.of(Remedies.depend(missing.parent(), missing.child())));
     }
 
     /** Notes for {@code ark doctor}: the disks that a lost node can still write to after the takeover. */
@@ -82,7 +84,7 @@ public final class StorageProblems {
 
     private static Problem unprotected(Resource resource) {
         var tag = resource.tag();
-        var fence = Message.of("ark cluster set fencing KIT --mode before");
+        var fence = Remedies.decide("ark cluster set fencing KIT --mode before");
         return new Problem(
                 Kind.STATE,
                 "shared disk " + tag,
@@ -91,7 +93,8 @@ public final class StorageProblems {
                 Message.of("the disk of {} has neither a reservation nor fencing before a takeover", tag),
                 Message.of("a node that is paused or cannot unmount it may write while the next owner does"),
                 resource.kit().equals("filesystem")
-                        ? Message.of("ark resource set {} reservation=true --now, or {}", tag, fence)
-                        : fence);
+                        ? Advice.choice(
+                                "{}, or {}", Remedies.decide("ark resource set {} reservation=true --now", tag), fence)
+                        : Advice.of(fence));
     }
 }

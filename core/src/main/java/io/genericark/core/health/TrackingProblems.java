@@ -3,6 +3,9 @@ package io.genericark.core.health;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
@@ -33,8 +36,7 @@ public final class TrackingProblems {
                                 "escaped " + tag,
                                 tag,
                                 Message.of("{} is healthy on {} without the processes that ark started", tag, owner),
-                                Message.of(
-                                        "ark resource restart {}; if this returns, give its kit a release step", tag))
+                                Advice.steps("{}; if this returns, give its kit a release step", Remedies.restart(tag)))
                         .because(
                                 Message.of(
                                         "if it was restarted by hand, ark cannot stop it when that node fails, and it would run twice")));
@@ -114,6 +116,6 @@ public final class TrackingProblems {
                 resource.tag().value(),
                 what,
                 why,
-                next);
+                Advice.of(new Remedy.Decision(next)));
     }
 }

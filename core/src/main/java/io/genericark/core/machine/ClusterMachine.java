@@ -16,6 +16,7 @@ import io.genericark.core.rules.CopyRestarts;
 import io.genericark.core.rules.Countdowns;
 import io.genericark.core.rules.DataCommands;
 import io.genericark.core.rules.Elections;
+import io.genericark.core.rules.FailedStops;
 import io.genericark.core.rules.FailoverQuestions;
 import io.genericark.core.rules.Fences;
 import io.genericark.core.rules.Handovers;
@@ -94,6 +95,7 @@ public final class ClusterMachine {
             KitCommands.rememberServed(tx);
             PlacementScheduler.settle(tx);
             ReplicationCommands.settle(tx);
+            FailedStops.announce(tx);
             DrillProgress.settle(tx, submission.command());
             ReportLimits.settle(tx);
             return new CommandResult(finished(tx, submission), tx.events(), null);

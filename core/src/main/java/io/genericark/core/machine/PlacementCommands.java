@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.rules.AutomaticSwitchback;
 import io.genericark.core.rules.ClusterTransaction;
@@ -52,6 +53,14 @@ final class PlacementCommands {
                     Severity.WARNING,
                     c.tag(),
                     Message.of("reboot-after has no effect while {} can run on several nodes", c.tag()));
+        }
+        if (c.policy().failedStop() == FailedStop.FENCE && tx.before.fencing() == null) {
+            tx.say(
+                    Severity.WARNING,
+                    c.tag(),
+                    Message.of(
+                            "failed-stop=fence has no effect on {} until fencing is set up. Next: ark cluster set fencing KIT",
+                            c.tag()));
         }
         if (rules.failoverOf(c.tag()).failover() != c.policy().failover()) {
             AutomaticSwitchback.reconfigured(tx, c.tag());

@@ -11,6 +11,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.placement.ScheduledSwitchover;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.BlockedReleases;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.Handovers;
 import io.genericark.core.rules.Maintenance;
@@ -59,7 +60,17 @@ final class ScheduledSwitchovers {
         ResourceCommands.known(tx, c.tag());
         var hierarchy = Hierarchies.of(tx.state(), c.tag());
         var cancelled = forget(tx, hierarchy, _ -> true);
-        if (!PlannedMoves.cancel(tx, hierarchy) && cancelled.isEmpty()) {
+        if (!PlannedMoves.cancel(tx, hierarchy) && !BlockedReleases.callOff(tx, hierarchy) && cancelled.isEmpty()) {
+            var placement = tx.placement(hierarchy);
+            if (placement.phase() == Phase.RELEASING
+                    && !placement.release().blocked().isEmpty()) {
+                throw RejectedException.because(
+                        "{} is being stopped on {} already: {}. Next: ark why {}",
+                        c.tag(),
+                        placement.owner(),
+                        placement.cause(),
+                        c.tag());
+            }
             throw RejectedException.stale("no switchover of {} is scheduled", c.tag());
         }
         cancelled.forEach((tag, switchover) -> sayCancelled(tx, tag, switchover));

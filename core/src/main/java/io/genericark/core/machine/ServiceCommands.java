@@ -12,6 +12,7 @@ import io.genericark.core.placement.PlannedMove.Kind;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.AutomaticSwitchback;
+import io.genericark.core.rules.BlockedReleases;
 import io.genericark.core.rules.Candidates;
 import io.genericark.core.rules.ClusterTransaction;
 import io.genericark.core.rules.FailoverLimits;
@@ -35,7 +36,9 @@ final class ServiceCommands {
         var placement = tx.placement(hierarchy);
         if (c.on() != null) {
             UnprotectedServices.requireProtected(tx, hierarchy, c.tag());
-            requireCandidate(tx, hierarchy, c.on(), c.overlook());
+            if (!c.on().equals(placement.owner()) || !BlockedReleases.canBeCalledOff(tx.state(), hierarchy)) {
+                requireCandidate(tx, hierarchy, c.on(), c.overlook());
+            }
             if (placement.phase() == Phase.PLACED && !c.on().equals(placement.owner())) {
                 throw RejectedException.because(
                         "{} is on {}; to move it: ark switchover {} --to {}",
@@ -64,6 +67,9 @@ final class ServiceCommands {
             tx.info(c.tag(), "restore of {} requested on {}", c.tag(), c.on());
         }
         ReleaseConfirmations.asked(tx, hierarchy);
+        if (c.on() == null || c.on().equals(placement.owner())) {
+            BlockedReleases.callOff(tx, hierarchy);
+        }
     }
 
     static void remove(ClusterTransaction tx, Command.Remove c) {
@@ -89,6 +95,9 @@ final class ServiceCommands {
         var requested = placement.preparing().filter(move -> move.kind().isRequest());
         if (requested.isPresent() && c.to().equals(placement.owner())) {
             PlannedMoves.cancel(tx, hierarchy);
+            return;
+        }
+        if (c.to().equals(placement.owner()) && BlockedReleases.callOff(tx, hierarchy)) {
             return;
         }
         requireCandidate(tx, hierarchy, c.to(), c.overlook());

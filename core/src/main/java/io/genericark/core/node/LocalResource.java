@@ -94,6 +94,7 @@ public record LocalResource(
             case LocalState.Restored restored -> restored.nextCheckNanos();
             case LocalState.Recovered recovered -> recovered.nextCheckNanos();
             case LocalState.Silent silent -> silent.nextCheckNanos();
+            case LocalState.Deferred deferred -> deferred.nextCheckNanos();
             case LocalState.Blocked blocked -> blocked.nextRemoveNanos();
             case LocalState.Stopping stop -> stop.isReleasing() ? NEVER : stop.nextProbeNanos();
             case LocalState.Out _,

@@ -102,6 +102,14 @@ public sealed interface LocalState {
     /** An action failed. */
     record Failed(Action action, String reason) implements LocalState {}
 
+    /** A maintenance holds back the reaction to a failure, which is {@link Failed} or {@link NotStarted}; see {@code DeferredFailure}. */
+    public record Deferred(LocalState failure, long nextCheckNanos) implements LocalState {
+        @Override
+        public String reason() {
+            return failure.reason();
+        }
+    }
+
     /** An action failed, and nothing of the resource runs here: there is nothing to remove. */
     public record NotStarted(Action action, String reason) implements LocalState {}
 
@@ -177,7 +185,7 @@ public sealed interface LocalState {
             case Unsure _, Restored _, Adopted _, Recovered _, Silent _ -> "UNSURE";
             case NotIn _ -> "NOT_IN";
             case In _ -> "IN";
-            case Failed _ -> "FAILED";
+            case Failed _, Deferred _ -> "FAILED";
             case NotStarted _ -> "NOT_STARTED";
             case Stopping stop -> stop.reason().isEmpty() ? "UNSURE" : "FORCED";
             case Blocked _ -> "BLOCKED";

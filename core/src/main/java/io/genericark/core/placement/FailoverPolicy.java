@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param unanswered the answer after that time
  * @param rebootAfter after how many failed retries the machine reboots, if the service can run on no other; 0 for never. See {@code Reboots}
  * @param rtoMillis the longest outage with which a drill passes; 0 for no limit
+ * @param failedStop of several resources in a hierarchy, one with {@code FENCE} is enough
  */
 public record FailoverPolicy(
         Failover failover,
@@ -21,36 +22,47 @@ public record FailoverPolicy(
         long answerMillis,
         FailoverAnswer unanswered,
         int rebootAfter,
-        long rtoMillis) {
+        long rtoMillis,
+        FailedStop failedStop) {
 
     /** That many retries take more than half a day. */
     public static final int MOST_RETRIES = 100;
 
     public static final FailoverPolicy DEFAULT =
-            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE, 0, 0);
+            new FailoverPolicy(Failover.AUTOMATIC, 0, 600_000, FailoverAnswer.APPROVE, 0, 0, FailedStop.BLOCK);
 
     public FailoverPolicy with(Failover next) {
-        return new FailoverPolicy(next, switchbackDelayMillis, answerMillis, unanswered, rebootAfter, rtoMillis);
+        return new FailoverPolicy(
+                next, switchbackDelayMillis, answerMillis, unanswered, rebootAfter, rtoMillis, failedStop);
     }
 
     public FailoverPolicy withSwitchbackDelayMillis(long next) {
-        return new FailoverPolicy(failover, next, answerMillis, unanswered, rebootAfter, rtoMillis);
+        return new FailoverPolicy(failover, next, answerMillis, unanswered, rebootAfter, rtoMillis, failedStop);
     }
 
     public FailoverPolicy withAnswerMillis(long next) {
-        return new FailoverPolicy(failover, switchbackDelayMillis, next, unanswered, rebootAfter, rtoMillis);
+        return new FailoverPolicy(
+                failover, switchbackDelayMillis, next, unanswered, rebootAfter, rtoMillis, failedStop);
     }
 
     public FailoverPolicy with(FailoverAnswer next) {
-        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, next, rebootAfter, rtoMillis);
+        return new FailoverPolicy(
+                failover, switchbackDelayMillis, answerMillis, next, rebootAfter, rtoMillis, failedStop);
     }
 
     public FailoverPolicy withRebootAfter(int next) {
-        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, unanswered, next, rtoMillis);
+        return new FailoverPolicy(
+                failover, switchbackDelayMillis, answerMillis, unanswered, next, rtoMillis, failedStop);
     }
 
     public FailoverPolicy withRtoMillis(long next) {
-        return new FailoverPolicy(failover, switchbackDelayMillis, answerMillis, unanswered, rebootAfter, next);
+        return new FailoverPolicy(
+                failover, switchbackDelayMillis, answerMillis, unanswered, rebootAfter, next, failedStop);
+    }
+
+    public FailoverPolicy with(FailedStop next) {
+        return new FailoverPolicy(
+                failover, switchbackDelayMillis, answerMillis, unanswered, rebootAfter, rtoMillis, next);
     }
 
     /** Why an administrator may not set this policy; empty when it is valid. */

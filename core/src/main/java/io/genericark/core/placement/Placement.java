@@ -106,7 +106,7 @@ public record Placement(
         return withOwner(Phase.UNPROTECTED, 0, epoch, null, why, atMillis);
     }
 
-    /** Its owner has a lease for it again, and runs it with the same parameters. */
+    /** Its owner has it again, after it was unprotected or its release was called off, and runs it with the same parameters. */
     public Placement adopted(long nodeIncarnation, long newEpoch, Message why, long atMillis) {
         return withOwner(Phase.PLACED, nodeIncarnation, newEpoch, null, why, atMillis);
     }

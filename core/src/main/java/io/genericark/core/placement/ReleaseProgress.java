@@ -1,6 +1,5 @@
 package io.genericark.core.placement;
 
-import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
@@ -48,16 +47,6 @@ public record ReleaseProgress(
         confirmed = Collections.unmodifiableSortedSet(new TreeSet<>(confirmed));
     }
 
-    /** What to do about a resource that its owner could not remove. */
-    public static Message next(NodeId owner, Tag tag) {
-        return Message.of(
-                "stop it on {}, then: ark node released {} {}; or remove it again: ark resource clear {}",
-                owner,
-                owner,
-                tag,
-                tag);
-    }
-
     public ReleaseProgress awaiting(NodeId owner, Awaited release) {
         return new ReleaseProgress(SortedMaps.with(awaited, owner, release), blocked, confirmed, asked);
     }
@@ -78,6 +67,11 @@ public record ReleaseProgress(
         var more = new TreeSet<>(confirmed);
         more.add(tag);
         return new ReleaseProgress(awaited, blocked, more, asked);
+    }
+
+    /** The owner may start the resources again, so what an operator has confirmed no longer holds. */
+    public ReleaseProgress unconfirmed() {
+        return new ReleaseProgress(awaited, blocked, new TreeSet<>(), asked);
     }
 
     /** After the owner has reported that the resource is out, or in service. */

@@ -18,8 +18,4 @@ public record MissingDependency(Tag parent, Tag child, String parameter, String 
     public Message why() {
         return Message.of("its parameter {} names {}, which is on that file system", parameter, path);
     }
-
-    public Message next() {
-        return Message.of("ark resource depend {} {}", parent, child);
-    }
 }

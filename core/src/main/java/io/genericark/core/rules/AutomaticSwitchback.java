@@ -4,10 +4,12 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Switchback;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.HealthVerdict;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
@@ -50,6 +52,27 @@ public final class AutomaticSwitchback {
                 .filter(n -> tx.node(n).health().grade() == HealthVerdict.Grade.HEALTHY)
                 .filter(n -> isKnownToFit(tx, hierarchy, n))
                 .filter(n -> Candidates.priority(state, hierarchy, n) < Candidates.priority(state, hierarchy, owner));
+    }
+
+    /**
+     * The placement once the hierarchy has been stable for a while. Time repairs no node, so a failure stays if the hierarchy would otherwise
+     * be stopped to go back there.
+     */
+    public static Placement afterStability(ClusterState state, Hierarchy hierarchy) {
+        var placement = state.placementOf(hierarchy.key());
+        var owner = placement.owner();
+        var root = state.resources().get(hierarchy.name());
+        if (owner == null
+                || root == null
+                || root.policy().switchback() != Switchback.AUTOMATIC
+                || !state.has(Feature.FAILURES_PREVENT_SWITCHBACK)) {
+            return placement.forgetting();
+        }
+        var kept = new TreeMap<>(placement.failedOn());
+        kept.keySet()
+                .removeIf(node ->
+                        Candidates.priority(state, hierarchy, node) >= Candidates.priority(state, hierarchy, owner));
+        return placement.forgetting().withFailures(kept);
     }
 
     /** A quick test for {@link #target}: false when this resource gives its hierarchy no reason to move back. */

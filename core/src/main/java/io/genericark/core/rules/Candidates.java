@@ -103,6 +103,11 @@ public final class Candidates {
         return inability(state, hierarchy, id, EnumSet.of(NodeMode.ONLINE));
     }
 
+    /** Whether this node could take the hierarchy if it were neither drained nor in maintenance. */
+    public static boolean isAbleInAnyMode(ClusterState state, Hierarchy hierarchy, NodeId id) {
+        return inability(state, hierarchy, id, EnumSet.allOf(NodeMode.class)) == null;
+    }
+
     /** Why a node in one of these modes cannot take the hierarchy even with an override, or null when it can. */
     static @Nullable Message inability(ClusterState state, Hierarchy hierarchy, NodeId id, Set<NodeMode> modes) {
         var node = state.nodes().get(id);

@@ -95,19 +95,31 @@ public final class ColocationConstraints {
 
     /** Why this node cannot take the hierarchy, or null when it can. */
     public static @Nullable Message obstacle(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        if (state.policies().rules().colocations().isEmpty()) {
+            return null;
+        }
+        return inTheWay(state, hierarchy, node)
+                .map(other -> Message.of("{} never runs beside {}, which is on it", hierarchy.name(), other))
+                .or(() -> missing(state, hierarchy, node)
+                        .map(other -> Message.of(
+                                "{} runs only beside {}, which is {}", hierarchy.name(), other, where(state, other))))
+                .orElse(null);
+    }
+
+    /** A resource on this node with which the hierarchy never runs. */
+    public static Optional<Tag> inTheWay(ClusterState state, Hierarchy hierarchy, NodeId node) {
         var apart = binding(state, hierarchy, Colocation::neverWith);
         apart.addAll(apartInCircle(state, hierarchy));
-        for (var other : apart) {
-            if (node.equals(state.placementOf(other).owner())) {
-                return Message.of("{} never runs beside {}, which is on it", hierarchy.name(), other);
-            }
-        }
-        for (var other : binding(state, hierarchy, Colocation::onlyWith)) {
-            if (!node.equals(state.placementOf(other).owner())) {
-                return Message.of("{} runs only beside {}, which is {}", hierarchy.name(), other, where(state, other));
-            }
-        }
-        return null;
+        return apart.stream()
+                .filter(other -> node.equals(state.placementOf(other).owner()))
+                .findFirst();
+    }
+
+    /** A resource that would have to be on this node for the hierarchy to run there. */
+    public static Optional<Tag> missing(ClusterState state, Hierarchy hierarchy, NodeId node) {
+        return binding(state, hierarchy, Colocation::onlyWith).stream()
+                .filter(other -> !node.equals(state.placementOf(other).owner()))
+                .findFirst();
     }
 
     /** The keys of the hierarchies that this one would push away, and whose move could push it away in turn. */
@@ -180,6 +192,19 @@ public final class ColocationConstraints {
                                 : p.placed(next.id(), next.incarnation(), p.epoch(), p.cause(), 0));
             }
         }
+    }
+
+    /** The hierarchies that would have to leave their nodes if this one moves, and that no other node would take. */
+    static List<Hierarchy> stranded(ClusterState state, Hierarchy hierarchy, ClusterNode to) {
+        var stranded = new ArrayList<Hierarchy>();
+        consequences(state, hierarchy, to, (trial, other) -> {
+            var target = Candidates.best(trial, other, trial.placementOf(other.key()));
+            if (target.isEmpty()) {
+                stranded.add(other);
+            }
+            return target;
+        });
+        return stranded;
     }
 
     /** Whether the hierarchy runs only beside another one, which is still to run on this node. */

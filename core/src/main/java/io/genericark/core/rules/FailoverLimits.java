@@ -2,6 +2,7 @@ package io.genericark.core.rules;
 
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.placement.Phase;
@@ -118,8 +119,8 @@ public final class FailoverLimits {
     }
 
     /** The command that moves it there. */
-    public static Message next(Hierarchy hierarchy, NodeId to) {
-        return Message.of("ark resource start {} --on {}", hierarchy.name(), to);
+    private static Message next(Hierarchy hierarchy, NodeId to) {
+        return Remedies.start(hierarchy.name(), to).text();
     }
 
     private static boolean isInService(ClusterState state, Hierarchy hierarchy) {

@@ -2,6 +2,8 @@ package io.genericark.core.rules;
 
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Failover;
@@ -34,8 +36,12 @@ public final class FailoverQuestions {
     }
 
     /** The commands that answer. */
-    public static Message next(Hierarchy hierarchy) {
-        return Message.of("ark failover approve {}, or: ark failover reject {}", hierarchy.name(), hierarchy.name());
+    public static Advice next(Hierarchy hierarchy) {
+        var name = hierarchy.name();
+        return Advice.choice(
+                "{}, or: {}",
+                Remedies.answer(name, FailoverAnswer.APPROVE),
+                Remedies.answer(name, FailoverAnswer.REJECT));
     }
 
     public static void answer(ClusterTransaction tx, Command.AnswerFailover c) {
@@ -113,6 +119,6 @@ public final class FailoverQuestions {
                 obstacles,
                 to,
                 otherwise,
-                next(hierarchy));
+                next(hierarchy).text());
     }
 }

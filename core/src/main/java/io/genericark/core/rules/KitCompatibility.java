@@ -6,6 +6,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.KitInService;
 import io.genericark.core.kit.KitReport;
+import io.genericark.core.kit.KitVersion;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.KitMismatch;
 import io.genericark.core.resource.Resource;
@@ -105,7 +106,8 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
         }
         if (served == null
                 || !there.differsFrom(served.kit())
-                || resource.policy().kitMismatch() == KitMismatch.ALLOW) {
+                || resource.policy().kitMismatch() == KitMismatch.ALLOW
+                || isOnAllNodes(state, resource, name, there)) {
             return FITS;
         }
         return new KitCompatibility(
@@ -119,6 +121,16 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
                         served.node()),
                 push(name, served.node()),
                 isScript(state, resource) ? NOTHING : Message.of("ark plugin upgrade FILE, on {}", id));
+    }
+
+    /** Then it was replaced while the resource was down, and no push could bring the old one back. */
+    private static boolean isOnAllNodes(ClusterState state, Resource resource, String name, KitVersion kit) {
+        return state.has(Feature.COMMON_KIT_FITS)
+                && resource.priorities().keySet().stream()
+                        .flatMap(
+                                node -> Stream.ofNullable(state.kits().onNodes().get(node)))
+                        .map(last -> last.report().kits().get(name))
+                        .allMatch(other -> other != null && !other.differsFrom(kit));
     }
 
     /** Whether that is certain: nodes do not report what a kit is made of. */

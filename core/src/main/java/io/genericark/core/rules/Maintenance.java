@@ -4,6 +4,9 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
+import io.genericark.core.advice.Remedy;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
@@ -11,9 +14,13 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
+import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * its node stops or is lost     out of service, and waits for that node ({@link Placement#next})
+ * it was failing over           the same, and it is not retried
  * its node joins again          restored there
  * the maintenance ends          placed like any other
  * an operator asks for it       placed like any other
@@ -48,7 +56,27 @@ public final class Maintenance {
         return node != null
                 && hierarchy.isExtendedTo(id, resources)
                 && (node.mode() == NodeMode.MAINTENANCE
-                        || hierarchy.members().stream().anyMatch(tag -> isUnwatched(resources.get(tag))));
+                        || !unwatched(resources, hierarchy).isEmpty());
+    }
+
+    /** Whether a maintenance also holds what has begun before it. */
+    static boolean holdsMoves(ClusterTransaction tx) {
+        return tx.has(Feature.MAINTENANCE_HOLDS_MOVES) && tx.keeps(Safeguard.MAINTENANCE_COVERS_SERVICE);
+    }
+
+    /** True when one of its resources is in maintenance, whatever the mode of its node. */
+    public static boolean isOfResource(ClusterState state, Hierarchy hierarchy) {
+        return !unwatched(state, hierarchy).isEmpty();
+    }
+
+    private static List<Tag> unwatched(ClusterState state, Hierarchy hierarchy) {
+        return unwatched(state.resources(), hierarchy);
+    }
+
+    private static List<Tag> unwatched(SortedMap<Tag, Resource> resources, Hierarchy hierarchy) {
+        return hierarchy.members().stream()
+                .filter(tag -> isUnwatched(resources.get(tag)))
+                .toList();
     }
 
     private static boolean isUnwatched(@Nullable Resource resource) {
@@ -71,10 +99,17 @@ public final class Maintenance {
         var node = placement.next();
         return node != null
                         && placement.phase() == Phase.OUT
-                        && !placement.failedOn().containsKey(node)
+                        && (!placement.failedOn().containsKey(node)
+                                || (state.has(Feature.MAINTENANCE_HOLDS_MOVES) && isOfResource(state, hierarchy)))
                         && includes(state.nodes(), state.resources(), hierarchy, node)
                 ? node
                 : null;
+    }
+
+    /** True when the hierarchy waits for a node on which it has failed: only an operator, or a restart of that node, starts it again. */
+    static boolean holdsRetries(ClusterState state, Hierarchy hierarchy) {
+        var awaited = awaited(state, hierarchy);
+        return awaited != null && state.placementOf(hierarchy.key()).failedOn().containsKey(awaited);
     }
 
     /** Why another node does not start the hierarchy, or null when it may. */
@@ -85,23 +120,50 @@ public final class Maintenance {
                 : Message.of("{} is in maintenance and waits for {}", hierarchy.name(), awaited);
     }
 
-    /** What starts a waiting hierarchy on another node; null when it does not wait. */
-    static @Nullable Message next(ClusterState state, Hierarchy hierarchy) {
-        var awaited = awaited(state, hierarchy);
-        if (awaited == null) {
-            return null;
-        }
+    /** What starts a waiting hierarchy; empty when it does not wait. */
+    public static Optional<Advice> next(ClusterState state, Hierarchy hierarchy) {
         var name = hierarchy.name();
-        return Message.of(
-                "systemctl start ark on {}; or, to start {} on another node: ark resource start {}",
-                awaited,
-                name,
-                name);
+        var start = Remedies.start(Hierarchies.wantedName(state, hierarchy));
+        return Optional.ofNullable(awaited(state, hierarchy))
+                .map(state::node)
+                .map(node -> node.presence() == MembershipState.JOINED
+                        ? Advice.choice(
+                                "when the work is done: {}; or, to start it now: {}",
+                                end(state, hierarchy, node),
+                                start)
+                        : Advice.choice(
+                                "{}; or, to start {} on another node: {}", Remedies.startArk(node.id()), name, start));
+    }
+
+    /** Ends a maintenance that includes the hierarchy on this node. */
+    public static Remedy end(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
+        return unwatched(state, hierarchy).stream()
+                .findFirst()
+                .map(Remedies::endMaintenance)
+                .orElseGet(() -> Remedies.endMaintenance(node.id()));
+    }
+
+    /** A resource has begun its maintenance. A failover that is under way goes no further: the hierarchy waits for the node that it had. */
+    static void begun(ClusterTransaction tx, Tag tag) {
+        var hierarchy = Hierarchies.of(tx.state(), tag);
+        var placement = tx.placement(hierarchy);
+        var last = tx.lastOwners.get(tag);
+        var home = placement.owner() != null || last == null ? placement.owner() : last.node();
+        if (!holdsMoves(tx) || home == null || placement.next() != null || !includes(tx, hierarchy, home)) {
+            return;
+        }
+        if (placement.phase() == Phase.OUT
+                || (placement.phase() == Phase.RELEASING && placement.failedOn().containsKey(home))) {
+            tx.placement(hierarchy, placement.preferring(home, waiting(placement.cause(), hierarchy, home)));
+        }
     }
 
     /** After the end of a maintenance: what waited for a node that is still away is placed like any other. */
     static void ended(ClusterTransaction tx, Object subject) {
         var state = tx.state();
+        if (state.isStopped() && tx.has(Feature.START_ON_LAST_OWNER)) {
+            return;
+        }
         for (var hierarchy : Hierarchies.all(state)) {
             if (awaited(tx.before, hierarchy) != null && awaited(state, hierarchy) == null) {
                 var why = Message.of("the maintenance of {} has ended", subject);

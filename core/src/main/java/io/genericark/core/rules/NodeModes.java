@@ -6,9 +6,14 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.ClusterNode;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import java.util.Objects;
 
 /**
  * What operators allow on each node, and the stop of the whole cluster. Standby, maintenance and the stop each last until their own
@@ -20,15 +25,34 @@ public final class NodeModes {
     /** {@code ONLINE} ends both modes. */
     public static void set(ClusterTransaction tx, Command.SetMode c) {
         var node = Membership.known(tx, c.node());
-        if (node.mode() == c.mode()) {
+        var isDrained = node.mode() == NodeMode.STANDBY;
+        if (isDrained && c.mode() == NodeMode.STANDBY && c.drain() == Drain.FORCED && node.drain() == Drain.SAFE) {
+            tx.node(node.with(Drain.FORCED));
+            tx.info(c.node(), "the drain of {} is forced: what no other node can take is stopped", c.node());
+        } else if (node.mode() == c.mode()) {
             throw RejectedException.stale("{} is {} already", c.node(), words(tx, c.node(), c.mode()));
+        } else if (isDrained && c.mode() == NodeMode.MAINTENANCE) {
+            addMaintenance(tx, node);
+        } else {
+            var remembers = c.mode() == NodeMode.STANDBY && tx.has(Feature.EXPLICIT_MODES);
+            change(tx, node.with(c.drain()), c.mode(), remembers ? node.mode() : NodeMode.ONLINE);
         }
-        if (node.mode() == NodeMode.STANDBY && c.mode() == NodeMode.MAINTENANCE) {
+    }
+
+    /** A drained node still votes, so it takes its turn for a restart like any other. */
+    private static void addMaintenance(ClusterTransaction tx, ClusterNode node) {
+        var id = node.id();
+        if (!tx.has(Feature.MAINTENANCE_WHILE_DRAINED)) {
             throw RejectedException.because(
-                    "{} is drained, so it gives its resources away. Next: ark node resume {}", c.node(), c.node());
+                    "{} is drained, so it gives its resources away. Next: ark node resume {}", id, id);
         }
-        var remembers = c.mode() == NodeMode.STANDBY && tx.has(Feature.EXPLICIT_MODES);
-        change(tx, node, c.mode(), remembers ? node.mode() : NodeMode.ONLINE);
+        var both = Message.of("in maintenance, and stays drained");
+        if (node.hasMaintenance()) {
+            throw RejectedException.stale("{} is {} already", id, Message.of("in maintenance"));
+        }
+        tx.node(node.with(NodeMode.STANDBY, NodeMode.MAINTENANCE));
+        tx.say(Severity.INFO, id, Message.of(MessageCode.NODE_MODE_CHANGED, id, both));
+        UnprotectedServices.tellQuorum(tx, id);
     }
 
     public static void end(ClusterTransaction tx, Command.EndMode c) {
@@ -66,6 +90,9 @@ public final class NodeModes {
             Maintenance.ended(tx, id);
             UnprotectedServices.tellRest(tx, id);
         }
+        if (node.mode() == NodeMode.STANDBY) {
+            BlockedReleases.callOffAll(tx, placement -> id.equals(placement.owner()));
+        }
     }
 
     private static Message words(ClusterTransaction tx, NodeId node, NodeMode mode) {
@@ -97,5 +124,20 @@ public final class NodeModes {
         }
         tx.reconfiguration = tx.reconfiguration.withoutStop();
         tx.info(tx.cluster, "the cluster is started");
+        BlockedReleases.callOffAll(tx, placement -> Objects.equals(placement.next(), placement.owner()));
+        if (tx.has(Feature.START_ON_LAST_OWNER)) {
+            Hierarchies.withPlacement(tx.state(), placement -> placement.phase() == Phase.OUT)
+                    .forEach(hierarchy -> returnToLastOwner(tx, hierarchy));
+        }
+    }
+
+    /** No operator has chosen that node, so it is passed over if it lacks a kit. */
+    private static void returnToLastOwner(ClusterTransaction tx, Hierarchy hierarchy) {
+        var home = tx.placement(hierarchy).next();
+        if (home != null) {
+            var fits = !KitCompatibility.of(tx.before, hierarchy, home).isObstacle()
+                    || Maintenance.includes(tx, hierarchy, home);
+            tx.placement(hierarchy, p -> p.preferring(fits ? home : null, Message.of("the cluster is started")));
+        }
     }
 }

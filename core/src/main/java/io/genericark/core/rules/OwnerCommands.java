@@ -6,11 +6,10 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.placement.Placement;
-import io.genericark.core.placement.ReleaseProgress;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckVerdict;
 import io.genericark.core.resource.Hierarchy;
@@ -100,7 +99,7 @@ public final class OwnerCommands {
                 c.tag(),
                 c.node(),
                 Message.unstructured(c.reason()),
-                ReleaseProgress.next(c.node(), c.tag()));
+                ReleaseAdvice.blocked(tx.node(c.node()), c.tag()).text());
     }
 
     public static void reportUnblocked(ClusterTransaction tx, Command.ReportUnblocked c) {
@@ -116,6 +115,9 @@ public final class OwnerCommands {
         var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
         if (tx.placement(hierarchy).phase() != Phase.PLACED) {
             throw RejectedException.stale("{} is being released already", c.tag());
+        }
+        if (Maintenance.holdsMoves(tx) && Maintenance.includes(tx, hierarchy, c.node())) {
+            throw RejectedException.stale("it is in maintenance");
         }
         var why = Message.of(
                 MessageCode.GIVEN_UP, c.action().word(), c.tag(), c.node(), Message.unstructured(c.reason()));
@@ -153,12 +155,18 @@ public final class OwnerCommands {
 
     public static void stable(ClusterTransaction tx, Command.Stable c) {
         var hierarchy = owned(tx, c.tag(), c.node(), c.incarnation(), c.epoch());
-        if (!tx.placement(hierarchy).remembersFailures()) {
+        var placement = tx.placement(hierarchy);
+        var stable = tx.keeps(Safeguard.FAILURE_PREVENTS_SWITCHBACK)
+                ? AutomaticSwitchback.afterStability(tx.state(), hierarchy)
+                : placement.forgetting();
+        if (stable.equals(placement)) {
             throw RejectedException.stale("no failures to forget");
         }
-        tx.placement(hierarchy, Placement::forgetting);
+        tx.placement(hierarchy, stable);
         var name = hierarchy.name();
-        tx.info(name, "{} is stable on {}; older failures on other nodes are cleared", name, c.node());
+        if (stable.failedOn().isEmpty()) {
+            tx.info(name, "{} is stable on {}; older failures on other nodes are cleared", name, c.node());
+        }
     }
 
     /** The hierarchy, if this incarnation of the node owns it under this epoch. */

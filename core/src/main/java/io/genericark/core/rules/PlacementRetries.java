@@ -24,7 +24,10 @@ public final class PlacementRetries {
     public static Optional<NodeId> first(ClusterState state, Hierarchy hierarchy) {
         var placement = state.placementOf(hierarchy.key());
         var failed = placement.phase() == Phase.OUT && !placement.failedOn().isEmpty();
-        return failed && state.anyWanted(hierarchy) && !FailoverQuestions.isOpen(state, hierarchy)
+        return failed
+                        && state.anyWanted(hierarchy)
+                        && !FailoverQuestions.isOpen(state, hierarchy)
+                        && !Maintenance.holdsRetries(state, hierarchy)
                 ? Candidates.best(state, hierarchy, placement.forgetting())
                 : Optional.empty();
     }

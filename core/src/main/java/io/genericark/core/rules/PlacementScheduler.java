@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * OUT        -          something wanted, a candidate there           PLACED, epoch + 1
  * OUT        -          something wanted, failed on every candidate   waits for TryAgain ({@link PlacementRetries})
  * PLACED     is gone    its incarnation is lost, left or replaced     OUT, and on as above
- * PLACED     current    nothing wanted / owner leaving or standby     RELEASING
+ * PLACED     current    nothing wanted, or the owner is leaving       RELEASING
+ * PLACED     current    it is drained, and another node can take it   RELEASING ({@link Drains})
  * PLACED     current    the cluster is stopped                        RELEASING, and then no node is a candidate
  * PLACED     current    its neighbours have changed                   RELEASING ({@link ColocationConstraints})
  * PLACED     current    it is sick, and a healthy node can take it    RELEASING towards that one ({@link Handovers})
@@ -131,8 +132,11 @@ public final class PlacementScheduler {
         if (!hierarchy.isAnyWanted(tx.resources)) {
             release(tx, hierarchy, null, Message.of("removed on request"));
         } else if (tx.reconfiguration.stopped()) {
-            FailoverLimits.requested(tx, hierarchy);
-            var keeper = Maintenance.includes(tx, hierarchy, owner.id()) ? owner.id() : null;
+            var returns = tx.has(Feature.START_ON_LAST_OWNER) && tx.keeps(Safeguard.STOP_REMEMBERS_OWNER);
+            if (!returns) {
+                FailoverLimits.requested(tx, hierarchy);
+            }
+            var keeper = returns || Maintenance.includes(tx, hierarchy, owner.id()) ? owner.id() : null;
             release(tx, hierarchy, keeper, Message.of("the cluster was stopped"));
         } else if (!PlannedMoves.settle(tx, hierarchy) && !moves(tx, hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);
@@ -146,9 +150,7 @@ public final class PlacementScheduler {
             return true;
         }
         if (owner.mode() == NodeMode.STANDBY) {
-            FailoverLimits.requested(tx, hierarchy);
-            vacate(tx, hierarchy, owner.id(), Kind.STANDBY, Message.of("{} is drained", owner.id()));
-            return true;
+            return !Drains.waitsForMaintenance(tx, hierarchy, owner) && drains(tx, hierarchy, owner);
         }
         return !Maintenance.includes(tx, hierarchy, owner.id())
                 && (makesWay(tx, hierarchy, owner.id())
@@ -156,7 +158,33 @@ public final class PlacementScheduler {
                         || switchesBack(tx, hierarchy, owner.id()));
     }
 
-    /** Unless a better node has refused, the release names no target: what is released together may have to be spread over several. */
+    private static boolean drains(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {
+        FailoverLimits.requested(tx, hierarchy);
+        var why = Message.of("{} is drained", owner.id());
+        if (!Drains.isSafe(tx, owner)) {
+            vacate(tx, hierarchy, owner.id(), Kind.STANDBY, why);
+            return true;
+        }
+        var target = Drains.target(tx, hierarchy);
+        if (target.isEmpty()) {
+            return makesWay(tx, hierarchy, owner.id())
+                    || PlannedMoves.isRefusedWhileDown(tx, hierarchy)
+                    || PlannedMoves.isRefused(tx, hierarchy, Kind.STANDBY);
+        }
+        releaseWhenConfirmed(tx, hierarchy, Kind.STANDBY, target.get(), why);
+        return true;
+    }
+
+    /** Unless a better node was passed over, the release names no target: what is released together may have to be spread over several. */
+    private static void releaseWhenConfirmed(
+            ClusterTransaction tx, Hierarchy hierarchy, Kind kind, NodeId to, Message why) {
+        if (PlannedMoves.isConfirmed(tx, hierarchy, kind, to, why)) {
+            var isBest = best(tx, hierarchy, tx.placement(hierarchy)).equals(Optional.of(to));
+            release(tx, hierarchy, isBest ? null : to, why);
+        }
+    }
+
+    /** Takes the hierarchy off its owner, even if no other node can take it. */
     private static void vacate(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner, Kind kind, Message why) {
         if (!PlannedMoves.applies(tx, hierarchy)) {
             release(tx, hierarchy, null, why);
@@ -166,10 +194,7 @@ public final class PlacementScheduler {
         PlannedMoves.skipped(tx, hierarchy, kind).forEach(node -> avoided.put(node, why));
         var target = best(tx, hierarchy, tx.placement(hierarchy).withFailures(avoided));
         if (target.isPresent()) {
-            if (PlannedMoves.isConfirmed(tx, hierarchy, kind, target.get(), why)) {
-                var isBest = target.equals(best(tx, hierarchy, tx.placement(hierarchy)));
-                release(tx, hierarchy, isBest ? null : target.get(), why);
-            }
+            releaseWhenConfirmed(tx, hierarchy, kind, target.get(), why);
         } else if (ColocationConstraints.followsOnNode(tx.state(), hierarchy, owner)) {
             PlannedMoves.forget(tx, hierarchy);
         } else if (kind == Kind.STOP || !PlannedMoves.isRefused(tx, hierarchy, kind)) {
@@ -273,7 +298,9 @@ public final class PlacementScheduler {
                         && Maintenance.inability(state, hierarchy, asked) == null
                         && !placement.failedOn().containsKey(asked)
                 ? asked
-                : best(tx, hierarchy, placement).orElse(null);
+                : best(tx, hierarchy, placement)
+                        .or(() -> Drains.formerOwner(tx, hierarchy))
+                        .orElse(null);
         if (target == null) {
             if (FailoverQuestions.isApprovedByDefault(tx, hierarchy)) {
                 placeWhereWanted(tx, hierarchy);
@@ -283,9 +310,11 @@ public final class PlacementScheduler {
             return;
         }
         tx.epoch++;
-        var why = target.equals(asked)
-                ? placement.cause()
-                : reason(tx, hierarchy, notAsked(state, hierarchy, placement), target);
+        var why = tx.node(target).mode() == NodeMode.STANDBY
+                ? Message.of("no other node can take it any more")
+                : target.equals(asked)
+                        ? placement.cause()
+                        : reason(tx, hierarchy, notAsked(state, hierarchy, placement), target);
         Elections.promote(tx, hierarchy, target);
         tx.placement(hierarchy, placement.placed(target, tx.node(target).incarnation(), tx.epoch, why, tx.atMillis));
         UnreleasedResources.moveToPlacement(tx, hierarchy, target);
@@ -384,8 +413,13 @@ public final class PlacementScheduler {
             return;
         }
         var remedy = Maintenance.next(tx.state(), hierarchy);
-        if (remedy != null) {
-            tx.error(name, "{} is not in service on any node: {}. Next: {}", name, obstacles, remedy);
+        if (remedy.isPresent()) {
+            tx.error(
+                    name,
+                    "{} is not in service on any node: {}. Next: {}",
+                    name,
+                    obstacles,
+                    remedy.get().text());
         } else if (placement.failedOn().isEmpty()) {
             tx.error(name, "{} is not in service on any node: {}. Next: ark why {}", name, obstacles, name);
         } else if (PlacementRetries.first(tx.state(), hierarchy).isEmpty()) {

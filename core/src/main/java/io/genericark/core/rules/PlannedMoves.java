@@ -208,16 +208,13 @@ public final class PlannedMoves {
 
     /** A neighbour that had a target when the move began, and would now stay out of service. */
     private static Optional<Message> strandedNeighbour(ClusterState state, Hierarchy hierarchy, PlannedMove move) {
-        var stranded = new TreeSet<Tag>();
         var to = Objects.requireNonNull(state.nodes().get(move.to()));
-        ColocationConstraints.consequences(state, hierarchy, to, (trial, other) -> {
-            var target = Candidates.best(trial, other, trial.placementOf(other.key()));
-            if (target.isEmpty() && move.neighbours().containsKey(other.key())) {
-                stranded.add(other.name());
-            }
-            return target;
-        });
-        return stranded.stream().findFirst().map(name -> Message.of("no node could take {} any more", name));
+        return ColocationConstraints.stranded(state, hierarchy, to).stream()
+                .filter(other -> move.neighbours().containsKey(other.key()))
+                .map(Hierarchy::name)
+                .sorted()
+                .findFirst()
+                .map(name -> Message.of("no node could take {} any more", name));
     }
 
     /** The nodes that the scheduler must not choose for a move of this kind now. */
@@ -254,6 +251,12 @@ public final class PlannedMoves {
         move.filter(m -> m.isPreparing() || m.kind() != kind)
                 .ifPresent(m -> tx.placement(hierarchy, p -> p.planning(m.suspended(kind, tx.index))));
         return move.isPresent();
+    }
+
+    /** Whether a drain of the hierarchy was refused, and it has failed since, so that no node can be asked again. */
+    static boolean isRefusedWhileDown(ClusterTransaction tx, Hierarchy hierarchy) {
+        var move = tx.placement(hierarchy).move();
+        return move != null && move.kind() == Kind.STANDBY && !move.isPreparing() && wouldBeUnprepared(tx, hierarchy);
     }
 
     /** The scheduler wants no move any more. */

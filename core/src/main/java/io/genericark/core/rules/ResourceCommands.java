@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.SortedMaps;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Phase;
@@ -12,7 +13,6 @@ import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeRole;
-import io.genericark.core.state.UnreleasedResource;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -94,12 +94,14 @@ public final class ResourceCommands {
                 tx.info(c.tag(), "{} is monitored again", c.tag());
                 Maintenance.ended(tx, c.tag());
             }
-            case MAINTENANCE ->
+            case MAINTENANCE -> {
                 tx.info(
                         c.tag(),
                         "{} is in maintenance: not checked, not recovered, not moved. If its node stops, it stops too"
                                 + " and waits for that node",
                         c.tag());
+                Maintenance.begun(tx, c.tag());
+            }
         }
     }
 
@@ -125,7 +127,7 @@ public final class ResourceCommands {
                         "{} may still run on {}. Next: {}",
                         c.tag(),
                         node.id(),
-                        UnreleasedResource.next(node.id(), c.tag()));
+                        ReleaseAdvice.left(node, c.tag()).text());
             }
         }
         tx.resources = tx.resources.without(c.tag());

@@ -6,12 +6,14 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.RejectedException;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.ResourceState;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
@@ -44,6 +46,13 @@ public final class UnprotectedServices {
                         && !placement.release().blocked().isEmpty());
     }
 
+    /** Whether the mode of the node lets it leave its services running when it stops. */
+    public static boolean mayLeaveRunning(ClusterState state, ClusterNode node) {
+        return state.has(Feature.MAINTENANCE_WHILE_DRAINED)
+                ? node.hasMaintenance()
+                : node.mode() == NodeMode.MAINTENANCE;
+    }
+
     /** True when this node left the hierarchy running, and has no lease for it yet. */
     public static boolean isOn(Placement placement, NodeId node) {
         return placement.phase() == Phase.UNPROTECTED && node.equals(placement.owner());
@@ -54,10 +63,8 @@ public final class UnprotectedServices {
         return Hierarchies.withPlacement(state, placement -> isOn(placement, node));
     }
 
-    /** What protects a service again. */
-    public static Message next(NodeId node) {
-        return Message.of(
-                "systemctl start ark on {}; or, if that machine is off: ark node confirm-lost {}", node, node);
+    private static Message next(ClusterTransaction tx, NodeId node) {
+        return ReleaseAdvice.unprotected(tx.node(node)).text();
     }
 
     static boolean stays(ClusterTransaction tx, Placement placement) {
@@ -70,7 +77,7 @@ public final class UnprotectedServices {
         if (node.presence() != MembershipState.JOINED) {
             throw RejectedException.stale("{} is stopping already", c.node());
         }
-        if (node.mode() != NodeMode.MAINTENANCE || (change != null && c.node().equals(change.removing()))) {
+        if (!mayLeaveRunning(tx.before, node) || (change != null && c.node().equals(change.removing()))) {
             throw RejectedException.because("{} is not in maintenance, so its resources move", c.node());
         }
         var owned = Hierarchies.all(tx.state()).stream()
@@ -156,7 +163,7 @@ public final class UnprotectedServices {
                     "{} runs unprotected on {}, and only that node can stop or move it. Next: {}",
                     tag,
                     owner,
-                    next(owner));
+                    next(tx, owner));
         }
     }
 
@@ -164,7 +171,7 @@ public final class UnprotectedServices {
     static void requireNone(ClusterTransaction tx, NodeId node) {
         for (var hierarchy : on(tx.state(), node)) {
             throw RejectedException.because(
-                    "{} may still run on {}. Nothing was changed. Next: {}", hierarchy.name(), node, next(node));
+                    "{} may still run on {}. Nothing was changed. Next: {}", hierarchy.name(), node, next(tx, node));
         }
     }
 
@@ -220,7 +227,8 @@ public final class UnprotectedServices {
     /** The end of a maintenance does not end what was left running. */
     static void tellRest(ClusterTransaction tx, NodeId node) {
         for (var hierarchy : on(tx.state(), node)) {
-            tx.warning(hierarchy.name(), "{} stays on {}, unprotected. Next: {}", hierarchy.name(), node, next(node));
+            tx.warning(
+                    hierarchy.name(), "{} stays on {}, unprotected. Next: {}", hierarchy.name(), node, next(tx, node));
         }
     }
 }

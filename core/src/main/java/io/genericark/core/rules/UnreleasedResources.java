@@ -4,6 +4,7 @@ import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Placement;
 import io.genericark.core.resource.Hierarchy;
@@ -117,7 +118,7 @@ public final class UnreleasedResources {
         var twice = owner != null
                 && !owner.equals(node)
                 && tx.state().statusOf(tag, owner).state().inService();
-        var next = UnreleasedResource.next(node, tag);
+        var next = ReleaseAdvice.left(tx.node(node), tag).text();
         if (twice) {
             tx.error(
                     tag,

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  * @param problems problems that the node found on its machine, whatever resource they affect
  * @param leftovers what it could not release
  * @param afterStandby its mode when a standby ends: a maintenance that began before goes on
+ * @param drain {@code SAFE} unless it is drained by force
  */
 public record ClusterNode(
         NodeId id,
@@ -35,7 +36,8 @@ public record ClusterNode(
         Message cause,
         long sinceMillis,
         NodeHealth health,
-        NodeMode afterStandby) {
+        NodeMode afterStandby,
+        Drain drain) {
 
     public ClusterNode {
         leftovers = Collections.unmodifiableSortedMap(new TreeMap<>(leftovers));
@@ -57,7 +59,8 @@ public record ClusterNode(
                 Message.of(""),
                 0,
                 NodeHealth.NONE,
-                NodeMode.ONLINE);
+                NodeMode.ONLINE,
+                Drain.SAFE);
     }
 
     /** True when exactly this incarnation may act. */
@@ -97,7 +100,17 @@ public record ClusterNode(
         return changed(copy -> {
             copy.mode = next;
             copy.afterStandby = nextAfterStandby;
+            copy.drain = next == NodeMode.STANDBY ? drain : Drain.SAFE;
         });
+    }
+
+    public ClusterNode with(Drain next) {
+        return changed(copy -> copy.drain = next);
+    }
+
+    /** True in maintenance, also while the node is drained as well. */
+    public boolean hasMaintenance() {
+        return mode == NodeMode.MAINTENANCE || afterStandby == NodeMode.MAINTENANCE;
     }
 
     public ClusterNode with(NodeId author, Suspicion word) {
@@ -142,7 +155,8 @@ public record ClusterNode(
                 copy.cause,
                 copy.sinceMillis,
                 copy.health,
-                copy.afterStandby);
+                copy.afterStandby,
+                copy.drain);
     }
 
     /** The components, to be changed by name. */
@@ -160,5 +174,6 @@ public record ClusterNode(
         private long sinceMillis = sinceMillis();
         private NodeHealth health = health();
         private NodeMode afterStandby = afterStandby();
+        private Drain drain = drain();
     }
 }

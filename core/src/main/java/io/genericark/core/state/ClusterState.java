@@ -21,6 +21,7 @@ import io.genericark.core.resource.ResourceStatus;
 import io.genericark.core.resource.Tracking;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -240,6 +241,11 @@ public record ClusterState(
     public Tracking trackingOf(Tag tag) {
         var last = lastOwners.get(tag);
         return last == null ? Tracking.UNKNOWN : last.tracking();
+    }
+
+    /** A node that is known to exist, such as the owner of a hierarchy. */
+    public ClusterNode node(NodeId id) {
+        return Objects.requireNonNull(nodes.get(id));
     }
 
     /** The placement of the hierarchy that the resource belongs to. */

@@ -106,6 +106,20 @@ public enum Feature {
 
     /** A pushed kit may have 160 KiB instead of 128. */
     LARGER_KITS(8),
+    /** A maintenance also holds a failover or a drain of its service that has begun before. */
+    MAINTENANCE_HOLDS_MOVES(8),
+    /** A drain stops no service for good, unless it is forced. */
+    SAFE_DRAINS(8),
+    /** A drained node can begin a maintenance, and then leaves running what it still has. */
+    MAINTENANCE_WHILE_DRAINED(8),
+    /** A failure on a node that the service would switch back to does not expire. */
+    FAILURES_PREVENT_SWITCHBACK(8),
+    /** After a stop of the cluster, a service starts on the node that it had. */
+    START_ON_LAST_OWNER(8),
+    /** An operator can call off a release that is blocked. */
+    BLOCKED_RELEASE_RETURNS(8),
+    /** A kit that all nodes of a resource have fits, although the resource last ran with another one. */
+    COMMON_KIT_FITS(8),
     ;
 
     private final int level;

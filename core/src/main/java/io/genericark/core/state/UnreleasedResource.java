@@ -1,8 +1,5 @@
 package io.genericark.core.state;
 
-import io.genericark.core.Message;
-import io.genericark.core.NodeId;
-import io.genericark.core.Tag;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -52,10 +49,5 @@ public record UnreleasedResource(
 
     public boolean mayRun() {
         return until != Until.NOTICED;
-    }
-
-    /** What to do about a resource that a node could not release. */
-    public static Message next(NodeId node, Tag tag) {
-        return Message.of("stop {} on {}, then: ark node released {} {}", tag, node, node, tag);
     }
 }

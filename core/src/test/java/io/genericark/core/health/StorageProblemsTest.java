@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.Timing;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
@@ -50,7 +51,8 @@ class StorageProblemsTest {
         depend("app", "outer");
 
         assertThat(StorageProblems.firstMissing(state, List.of(new Tag("app"), USER, OUTER)))
-                .map(missing -> missing.what() + ": " + missing.why() + ". Next: " + missing.next())
+                .map(missing -> missing.what() + ": " + missing.why() + ". Next: "
+                        + Remedies.depend(missing.parent(), missing.child()).text())
                 .contains("user lacks a dependency on outer: its parameter " + named
                         + ", which is on that file system. Next: ark resource depend user outer");
         assertThat(problems()).isEmpty();

@@ -7,7 +7,6 @@ import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.MembershipState;
-import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.StoreProblems;
 import io.genericark.core.state.StoreProblems.Unusable;
 import java.util.List;
@@ -82,14 +81,14 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
     }
 
     private static String next(ClusterNode away) {
-        return away.mode() == NodeMode.MAINTENANCE
+        return away.hasMaintenance()
                 ? "if nobody works on " + away.id() + ": start ark there; then: ark node maintenance " + away.id()
                         + " off"
                 : "ark node show " + away.id();
     }
 
     private String word(ClusterNode node) {
-        if (node.mode() == NodeMode.MAINTENANCE) {
+        if (node.hasMaintenance()) {
             return "in maintenance";
         }
         return switch (node.presence()) {
@@ -122,7 +121,7 @@ public record DisruptionBudget(ClusterState state, NodeReport report) {
 
     /** The index at which the log first knew that the node would be stopped; 0 when the event is no longer kept. */
     private long plannedAt(ClusterNode node) {
-        if (node.mode() == NodeMode.MAINTENANCE) {
+        if (node.hasMaintenance()) {
             return latest(node, MessageCode.NODE_MODE_CHANGED);
         }
         return node.presence() == MembershipState.LEAVING

@@ -4,6 +4,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.drill.DrillCase;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.NodeMode;
 import java.util.Collection;
 import java.util.Locale;
@@ -24,7 +25,8 @@ public final class CommandDescription {
             case Command.ConfirmReleased c ->
                 "confirm that nothing of " + names(c.tags()) + " runs on " + c.node() + " any more";
             case Command.SetMode c ->
-                "set " + c.node() + " to " + (c.mode() == NodeMode.STANDBY ? "drained" : lower(c.mode()));
+                "set " + c.node() + " to " + (c.mode() == NodeMode.STANDBY ? "drained" : lower(c.mode()))
+                        + (c.drain() == Drain.FORCED ? " (forced)" : "");
             case Command.EndMode c ->
                 (c.mode() == NodeMode.STANDBY ? "end the drain of " : "end the maintenance of ") + c.node();
             case Command.StopCluster _ -> "stop the cluster";

@@ -21,6 +21,7 @@ import java.util.Objects;
  * @param inService names of the hierarchies that it owns or has left running
  * @param version of ark; {@code older} for one that does not report itself, empty when it is not known
  * @param site where it is, as operators call it; empty when they have not said
+ * @param maintenance also true while the mode is standby, if the node has both
  */
 public record NodeRow(
         String node,
@@ -36,7 +37,8 @@ public record NodeRow(
         double roundTripMillis,
         List<String> inService,
         String version,
-        String site) {
+        String site,
+        boolean maintenance) {
     public NodeRow {
         suspectedBy = List.copyOf(suspectedBy);
         inService = List.copyOf(inService);
@@ -61,7 +63,8 @@ public record NodeRow(
                 self
                         ? snapshot.report().version()
                         : peer.map(NodeReport.PeerReport::version).orElse(""),
-                snapshot.state().policies().rules().siteOf(node.id()));
+                snapshot.state().policies().rules().siteOf(node.id()),
+                node.hasMaintenance());
     }
 
     private static List<String> owned(ClusterSnapshot snapshot, ClusterNode node) {

@@ -6,15 +6,27 @@ import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.health.Problem;
 import io.genericark.messages.MessageCatalogue;
+import java.util.List;
 
 /**
  * A problem as views show it.
  *
  * @param subject the node or resource that has the problem
+ * @param commands the command lines in {@code next} that can be typed as they are
  */
-public record ProblemRow(Severity severity, String subject, Message text, Message next) {
+public record ProblemRow(Severity severity, String subject, Message text, Message next, List<String> commands) {
+    /** With advice in words. */
+    public ProblemRow(Severity severity, String subject, Message text, Message next) {
+        this(severity, subject, text, next, List.of());
+    }
+
     public static ProblemRow of(Problem problem) {
-        return new ProblemRow(problem.severity(), problem.subject(), problem.text(), problem.next());
+        return new ProblemRow(
+                problem.severity(),
+                problem.subject(),
+                problem.text(),
+                problem.next(),
+                problem.advice().commands());
     }
 
     public static ProblemRow of(String subject, Diagnostic found) {

@@ -267,8 +267,11 @@ public sealed interface Progress {
         var placements =
                 left.stream().map(h -> snapshot.state().placementOf(h.key())).toList();
         var refused = left.stream()
-                .filter(h -> snapshot.state().placementOf(h.key()).move() != null)
-                .map(h -> planned(snapshot, h))
+                .flatMap(h -> snapshot.state().placementOf(h.key()).move() != null
+                        ? Stream.of(planned(snapshot, h))
+                        : HealthProblems.notDrained(snapshot.state(), h)
+                                .<Progress>map(stays -> new Failed(stays.message()))
+                                .stream())
                 .toList();
         if (!refused.isEmpty()
                 && placements.stream()

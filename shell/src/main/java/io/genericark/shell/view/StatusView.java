@@ -3,6 +3,8 @@ package io.genericark.shell.view;
 import io.genericark.core.Message;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Advice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.ClusterProblems;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.state.Hierarchies;
@@ -119,11 +121,13 @@ public record StatusView(
     public static List<ProblemRow> problems(ClusterSnapshot snapshot) {
         var rows = new ArrayList<ProblemRow>();
         if (!snapshot.hasQuorum() && snapshot.state().isFormed()) {
+            var quorum = Remedies.inspect("ark cluster quorum");
             rows.add(new ProblemRow(
                     Severity.ERROR,
                     snapshot.report().node().value(),
                     QuorumView.of(snapshot).problem(),
-                    QuorumView.of(snapshot).withLastResort(Message.of("ark cluster quorum"))));
+                    QuorumView.of(snapshot).withLastResort(quorum.text()),
+                    Advice.of(quorum).commands()));
         }
         ClusterProblems.of(snapshot.view(), snapshot.knowledge()).forEach(problem -> rows.add(ProblemRow.of(problem)));
         return rows;

@@ -5,6 +5,8 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.ReleaseAdvice;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.health.FencingProblems;
 import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.Problem;
@@ -19,7 +21,6 @@ import io.genericark.core.rules.FailoverLimits;
 import io.genericark.core.rules.FailoverQuestions;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.core.state.Hierarchies;
-import io.genericark.core.state.UnreleasedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -71,7 +72,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
                                 "{} may still run on {}. Next: {}",
                                 left,
                                 node.id(),
-                                UnreleasedResource.next(node.id(), left)))));
+                                ReleaseAdvice.left(node, left).text()))));
         FencingProblems.waiting(snapshot.view(), hierarchy).ifPresent(waiting -> facts.add(waiting.message()));
         var awaited = ReleaseProblems.awaited(snapshot.view(), tag);
         if (!awaited.isEmpty()) {
@@ -83,8 +84,14 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
         FailoverLimits.onRequest(snapshot.state(), hierarchy)
                 .ifPresent(to -> facts.add(
                         FailoverQuestions.isOpen(snapshot.state(), hierarchy)
-                                ? Message.of("may it fail over to {}? Next: {}", to, FailoverQuestions.next(hierarchy))
-                                : Message.of("to start it on {}: {}", to, FailoverLimits.next(hierarchy, to))));
+                                ? Message.of(
+                                        "may it fail over to {}? Next: {}",
+                                        to,
+                                        FailoverQuestions.next(hierarchy).text())
+                                : Message.of(
+                                        "to start it on {}: {}",
+                                        to,
+                                        Remedies.start(hierarchy.name(), to).text())));
         HealthProblems.of(snapshot.view(), hierarchy).forEach(problem -> facts.add(problem.message()));
         snapshot.state()
                 .nodes()

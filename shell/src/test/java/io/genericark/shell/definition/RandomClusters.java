@@ -6,6 +6,7 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
@@ -111,7 +112,8 @@ public final class RandomClusters {
                                 1_000L * rules.nextInt(3),
                                 rules.nextBoolean() ? FailoverAnswer.APPROVE : FailoverAnswer.REJECT,
                                 rules.nextInt(2),
-                                0)));
+                                0,
+                                FailedStop.BLOCK)));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.genericark.simulation;
 import io.genericark.core.NodeId;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.PeerState;
+import io.genericark.core.rules.FailedStops;
 import io.genericark.core.state.ClusterState;
 import java.util.HashMap;
 import java.util.Map;
@@ -108,7 +109,11 @@ final class Disturbances {
         store.poll();
         for (var machine : world.machines()) {
             var process = machine.process();
-            if (process == null || !machine.isUp() || machine.appliesSlowly() || world.hungDisks.hangs(machine.id)) {
+            if (process == null
+                    || !machine.isUp()
+                    || machine.appliesSlowly()
+                    || world.hungDisks.hangs(machine.id)
+                    || FailedStops.callForFencing(state, machine.id)) {
                 machine(machine);
             }
             if (world.silent.exists() || machine.acting.all().containsValue(RunningResources.Condition.BROKEN)) {

@@ -338,7 +338,10 @@ final class Guard {
         if (dead || machine.guard != this) {
             return;
         }
-        if (machine.trueStates.differ()) {
+        if (world.operations.isBusy(machine, tag)) {
+            machine.deliverSoon(
+                    new NodeEvent.ForceRemoveFinished(tag, ActionResult.of(ActionResult.Outcome.FAILED, "it is busy")));
+        } else if (machine.trueStates.differ()) {
             machine.deliverSoon(new NodeEvent.ForceRemoveFinished(tag, machine.trueStates.release(tag)));
         } else if (!world.isCalm() && world.chance.happens(0.1)) {
             var outcome = world.chance.happens(0.5) ? ActionResult.Outcome.FAILED : ActionResult.Outcome.UNKNOWN;

@@ -42,6 +42,12 @@ final class KitEditor {
         world.machines().forEach(m -> m.kits.tell());
     }
 
+    /** Gives all machines the same kits, as {@code ark kit push} does. */
+    void push() {
+        world.machines().forEach(machine -> KITS.forEach(kit -> machine.kits.put(kit, editions)));
+        world.machines().forEach(machine -> machine.kits.tell());
+    }
+
     /** Restores missing kits when everything is healed; differences between kits stay. */
     void repair() {
         for (var machine : world.machines()) {

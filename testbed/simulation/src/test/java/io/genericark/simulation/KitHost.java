@@ -125,7 +125,9 @@ final class KitHost {
         if (world.silent.is(order.tag())) {
             return ActionResult.of(Outcome.UNANSWERED, "it never answers");
         }
-        return order.actionId() % 7 == 0 ? ActionResult.of(Outcome.DRIFTED, "a far table leads away") : ActionResult.OK;
+        return order.actionId() % 7 == 0 && !(world.isCalm() && world.operations.occur())
+                ? ActionResult.of(Outcome.DRIFTED, "a far table leads away")
+                : ActionResult.OK;
     }
 
     /** Repairs what does not work. What has only drifted is repaired in some cases. */
@@ -151,9 +153,13 @@ final class KitHost {
             machine.deliverSoon(new NodeEvent.ActionFinished(order.actionId(), planned));
             return;
         }
-        var seen = order.action() == Action.PROBE
-                ? machine.trueStates.probe(order, planned)
-                : machine.trueStates.misleads(order, planned) ? machine.trueStates.mislead(order) : act(order, planned);
+        var seen = order.action() == Action.REMOVE && world.operations.isBusy(machine, order.tag())
+                ? act(order, ActionResult.of(Outcome.FAILED, "it is busy"))
+                : order.action() == Action.PROBE
+                        ? machine.trueStates.probe(order, planned)
+                        : machine.trueStates.misleads(order, planned)
+                                ? machine.trueStates.mislead(order)
+                                : act(order, planned);
         world.trace.add(
                 world.agenda.now(),
                 machine.id,
@@ -164,7 +170,7 @@ final class KitHost {
     private ActionResult act(ActionOrder order, ActionResult planned) {
         var seen = (order.action() == Action.QUICK_CHECK || order.action() == Action.DEEP_CHECK)
                         && (planned.outcome() == Outcome.OK || planned.outcome() == Outcome.DRIFTED)
-                        && !machine.acting.works(order.tag())
+                        && (!machine.acting.works(order.tag()) || world.operations.failsForChild(machine, order.tag()))
                 ? ActionResult.of(Outcome.FAILED, "it does not work")
                 : planned;
         if (isTrouble(seen)) {

@@ -41,7 +41,7 @@ final class MoveFaults {
     MoveFaults(World world) {
         this.world = world;
         chance = new Chance(world.plan.seed() ^ STREAM);
-        occur = chance.happens(0.4);
+        occur = chance.happens(0.4) || world.plan.seed() >= UnfinishedOperations.FIRST_SEED;
     }
 
     void start() {

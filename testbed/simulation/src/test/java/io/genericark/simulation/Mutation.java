@@ -36,7 +36,8 @@ final class Mutation {
         var copy = ForkWorld.SAFEGUARDS.get(removed);
         if (copy == null) {
             var world = world(removed, seed, kept, Trace.none());
-            world.preparesMoves = removed == Safeguard.PREPARE_BEFORE_MOVE;
+            world.preparesMoves =
+                    removed == Safeguard.PREPARE_BEFORE_MOVE || UnfinishedOperations.SAFEGUARDS.contains(removed);
             world.run();
         } else {
             new ForkWorld(copy, seed, kept, Trace.none()).run();
@@ -54,6 +55,9 @@ final class Mutation {
             Safeguard.SICK_IS_NOT_STOPPED);
 
     static World world(Safeguard removed, long seed, Set<Safeguard> kept, Trace trace) {
+        if (UnfinishedOperations.SAFEGUARDS.contains(removed)) {
+            return new World(plan(removed, seed), kept, trace);
+        }
         if (removed == Safeguard.FROZEN_IS_NOT_RELEASED) { // its seed was found among those of SimulationTest
             var world = new World(Plan.of(seed), kept, trace);
             world.health.occurs = false;
@@ -114,6 +118,9 @@ final class Mutation {
     }
 
     static long firstSeed(Safeguard removed) {
+        if (UnfinishedOperations.SAFEGUARDS.contains(removed)) {
+            return UnfinishedOperations.FIRST_SEED;
+        }
         if (ReplicatedDatabase.SAFEGUARDS.contains(removed)) {
             return ReplicatedDatabase.FIRST_SEED;
         }
@@ -170,6 +177,17 @@ final class Mutation {
                 plan.small(3, plan.timing())
                         .only(Map.of(KILL_KIT_HOST, 1), 5_000)
                         .busy(Operator.Habit.WRONG_NODE_CONFIRMED, 2_000, 0);
+            case MAINTENANCE_COVERS_SERVICE,
+                    DRAIN_STRANDS_NOTHING,
+                    FAILURE_PREVENTS_SWITCHBACK,
+                    STOP_REMEMBERS_OWNER,
+                    BLOCKED_RELEASE_RETURNS -> plan.only(Map.of(), 5_000);
+            case RETURN_HAS_NEW_EPOCH ->
+                plan.small(2, Timing.DEFAULT)
+                        .only(Map.of(), 5_000)
+                        .busy(Operator.Habit.SWITCHOVERS, 300, 400_000)
+                        .troubled(600_000)
+                        .slowReleases(1);
             case KITS_BEFORE_PRIORITY -> Plan.of(seed).kits(1_000).maintained(0);
             case DUE_HIERARCHY_IS_VISITED, REPORT_SETTLES_DEPENDENTS -> plan.busy(Operator.Habit.ANYTHING, 1_000, 0);
             case RESTORE_AFTER_RELEASE -> plan.slowReleases(500_000);

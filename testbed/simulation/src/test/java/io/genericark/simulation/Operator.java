@@ -92,6 +92,9 @@ final class Operator {
             return;
         }
         world.agenda.in(world.releaseChance.millis(1_000, 8_000), () -> {
+            if (world.isCalm() && world.operations.occur()) {
+                return;
+            }
             var state = world.log.newest();
             for (var node : state.nodes().values()) {
                 node.leftovers().keySet().stream()
@@ -123,11 +126,16 @@ final class Operator {
 
     private void endByHand(Machine machine, long incarnation, Tag tag) {
         if (machine.runs() || machine.isOff()) {
-            world.invariants.forEach(i -> i.stoppedByHand(world, machine, tag));
-            machine.remains.end(tag);
-            machine.acting.end(tag);
+            stopByHand(machine, tag);
             ask(new Command.ConfirmReleased(machine.id, incarnation, new TreeSet<>(Set.of(tag))));
         }
+    }
+
+    void stopByHand(Machine machine, Tag tag) {
+        world.invariants.forEach(i -> i.stoppedByHand(world, machine, tag));
+        world.operations.stoppedByHand(machine, tag);
+        machine.remains.end(tag);
+        machine.acting.end(tag);
     }
 
     private void next() {

@@ -4,6 +4,7 @@ import io.genericark.core.Safeguard;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
@@ -66,7 +67,8 @@ final class PolicyChanger {
                         500L * (1 + chance.below(3)),
                         chance.pick(List.of(FailoverAnswer.values())),
                         0,
-                        0));
+                        0,
+                        world.operations.occur() ? chance.pick(List.of(FailedStop.values())) : FailedStop.BLOCK));
     }
 
     private Colocation colocation(Tag other) {

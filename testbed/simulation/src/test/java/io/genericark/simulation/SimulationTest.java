@@ -71,6 +71,8 @@ class SimulationTest {
                 : Stream.of(
                                 blocks(0, seeds),
                                 blocks(StorePlan.FIRST_SEED, seeds / 4),
+                                blocks(UnfinishedOperations.FIRST_SEED, seeds / 10),
+                                blocks(UnfinishedOperations.FIRST_SEED_WITH_DATABASE, seeds / 40),
                                 blocks(MixedSystems.FIRST_SEED, seeds / 20),
                                 blocks(ReplicatedDatabase.FIRST_SEED, seeds / 10),
                                 blocks(ReplicatedDatabase.FIRST_SEED_WITH_RESTARTS, seeds / 40),

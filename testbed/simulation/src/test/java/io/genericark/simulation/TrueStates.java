@@ -79,6 +79,11 @@ final class TrueStates {
                 : new ActionResult(result.outcome(), result.reason(), result.warning(), tracking(order));
     }
 
+    /** Not after a stop has found it healthy. */
+    boolean mayFallSick(Tag tag) {
+        return !healthyAtStop.contains(tag);
+    }
+
     void started(Tag tag) {
         healthyAtStop.remove(tag);
     }

@@ -51,7 +51,7 @@ final class World {
     private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
     final Operator operator;
     private final FaultInjector saboteur;
-    private final KitEditor kitEditor;
+    final KitEditor kitEditor;
     private final Maintainer maintainer;
     private final Upgrader upgrader;
     private final TimingChanger timingChanger;
@@ -66,6 +66,7 @@ final class World {
     private final LastingLoss lastingLoss;
     final HealthChanger health;
     final MoveFaults moves;
+    final UnfinishedOperations operations;
     final Disturbances disturbances = new Disturbances(this);
     final SilentResource silent;
     final Overloads overloads;
@@ -161,6 +162,7 @@ final class World {
         lastingLoss = new LastingLoss(this);
         health = new HealthChanger(this);
         moves = new MoveFaults(this);
+        operations = new UnfinishedOperations(this);
         silent = new SilentResource(this);
         overloads = new Overloads(this);
         fencing = PowerSwitch.mode(plan.seed());
@@ -197,6 +199,7 @@ final class World {
         health.start();
         overloads.start();
         moves.start();
+        operations.start();
         new ExitingProcesses(this).start();
         RepairRequests.schedule(this);
         FormatUpgrade.schedule(this);
@@ -209,6 +212,10 @@ final class World {
         new MembershipChanger(this, operator).start();
         until(plan.faultsMillis() * 1_000_000);
         heal();
+        if (operations.occur()) {
+            AdvisedOperator.play(this);
+            return;
+        }
         settle();
         until(agenda.now() + STAY_NANOS);
         invariants.forEach(i -> i.ended(this));
@@ -308,7 +315,9 @@ final class World {
                 process.goOn();
             }
         }
-        operator.wantEverything();
+        if (!operations.occur()) {
+            operator.wantEverything();
+        }
         kitEditor.repair();
     }
 

@@ -104,7 +104,12 @@ public final class FailureDetector {
     private static boolean mayAcknowledge(NodeStep step, PeerState peer, NodeEvent.HeartbeatReceived e) {
         var joined = step.isCurrent() || !step.keeps(Safeguard.JOIN_BEFORE_ACK);
         var current = step.isCurrent(e.from(), e.incarnation()) || !step.keeps(Safeguard.ACK_CURRENT_INCARNATION);
-        return joined && current && trusts(step, peer) && !StalledNodes.isToBeReplaced(step, e.from());
+        return joined && current && trusts(step, peer) && !isToBeLost(step, e.from());
+    }
+
+    /** True for a node that is to be lost although it sends heartbeats. */
+    private static boolean isToBeLost(NodeStep step, NodeId node) {
+        return StalledNodes.isToBeReplaced(step, node) || FailedStopEviction.evicts(step, node);
     }
 
     private static boolean trusts(NodeStep step, PeerState peer) {
@@ -150,7 +155,7 @@ public final class FailureDetector {
             case SUSPECTING -> {
                 var back = peer.hearing() == Reachability.HEARS_YOU
                         && peer.heardWithin(2 * step.timing.heartbeatNanos(), step.now);
-                if (back && !StalledNodes.isToBeReplaced(step, node.id())) {
+                if (back && !isToBeLost(step, node.id())) {
                     say(step, node, peer.saying(PeerState.Stance.CLEARING));
                 } else if (!isApplied(step, node, peer)) {
                     say(step, node, peer);

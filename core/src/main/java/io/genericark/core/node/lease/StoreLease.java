@@ -157,7 +157,7 @@ public final class StoreLease {
         var givesBack = isGivenBack(store, vote)
                 || (needsNoLonger(step, store) && !step.keeps(Safeguard.VOTE_GIVEN_BACK_IN_LOG));
         if (mine && !givesBack) {
-            if (isBeatDue(step, store, vote) && !(hasMajority(step) && StalledNodes.yieldsVote(step))) {
+            if (isBeatDue(step, store, vote) && !(hasMajority(step) && yieldsVote(step))) {
                 write(step, store, seen, own(step, vote, vote.number(), vote.fromRest()));
             }
         } else if (needs(step) || isLeftBehind(step, vote)) {
@@ -248,8 +248,16 @@ public final class StoreLease {
     private static boolean needs(NodeStep step) {
         return isLeftAlone(step)
                 || isLastAlive(step)
-                || StalledNodes.needsVote(step)
+                || needsVoteAgainstPeer(step)
                 || (!hasMajority(step) && (hasService(step) || isLeaseEnding(step) || arePromisesOver(step)));
+    }
+
+    private static boolean needsVoteAgainstPeer(NodeStep step) {
+        return StalledNodes.needsVote(step) || FailedStopEviction.needsVote(step);
+    }
+
+    private static boolean yieldsVote(NodeStep step) {
+        return StalledNodes.yieldsVote(step) || FailedStopEviction.isEvicted(step);
     }
 
     private static boolean isLeaseEnding(NodeStep step) {
@@ -258,7 +266,7 @@ public final class StoreLease {
 
     private static boolean needsNoLonger(NodeStep step, ClusterStore store) {
         var together = hasMajority(step)
-                && !StalledNodes.needsVote(step)
+                && !needsVoteAgainstPeer(step)
                 && step.store.acknowledged().lengthNanos() >= store.timing().leaseNanos();
         return (together || isLeaving(step)) && isWithMember(step);
     }

@@ -12,6 +12,7 @@ import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.SoleVoter;
 import io.genericark.core.node.lease.ClockJumps;
+import io.genericark.core.node.lease.FailedStopEviction;
 import io.genericark.core.node.lease.FailureDetector;
 import io.genericark.core.node.lease.StoreLease;
 import io.genericark.core.node.resources.Adoption;
@@ -116,7 +117,7 @@ final class NodeLifecycle {
      * from another node would then be out of service.
      */
     private static void join(NodeStep step) {
-        if (Fences.isBeingShutDown(step.cluster, step.self)) {
+        if (Fences.isBeingShutDown(step.cluster, step.self) || FailedStopEviction.isEvicted(step)) {
             return;
         }
         if (FailureDetector.isAnsweredByMajority(step) || !step.keeps(Safeguard.JOIN_WHEN_ANSWERED)) {

@@ -32,7 +32,8 @@ import java.util.TreeMap;
  * </pre>
  *
  * The states are those of {@link LocalState}. What follows Restored is in {@link RestoredService}, what follows Recovered in
- * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows a remove in {@link StopRule}. After a quickCheck with the outcome DRIFTED the resource is In
+ * {@link RecoveredService}, what follows Silent in {@link SilentService}, what follows a remove in {@link StopRule},
+ * and what follows a failure during a maintenance in {@link DeferredFailure}. After a quickCheck with the outcome DRIFTED the resource is In
  * with a warning, and a recover follows. After a restore or recover with the outcome NOT_STARTED it has failed, and no remove follows.
  * An action that was cancelled, or whose kit-host ended, leaves it Unsure. A restore, remove or recover that cannot be stopped at its
  * deadline has TIMED_OUT. An action that is POSTPONED leaves the state as it is. A timeout may be excused by {@link Stalls}.
@@ -100,6 +101,9 @@ public final class ActionOutcomes {
         var inService = outcome == ActionResult.Outcome.OK || outcome == ActionResult.Outcome.DRIFTED;
         if (local.state() instanceof LocalState.Unsure && !inService) {
             return local.with(new LocalState.NotIn("quickCheck after that restore: " + result.reason()));
+        }
+        if (local.state() instanceof LocalState.Deferred deferred && !inService) {
+            return DeferredFailure.unconfirmed(step, resource, local, deferred);
         }
         if (local.state() instanceof LocalState.Adopted && !inService) {
             return Adoption.unconfirmed(step, resource, local, outcome, result.reason());
@@ -224,6 +228,8 @@ public final class ActionOutcomes {
                         || local.state() instanceof LocalState.Restored
                         || local.state() instanceof LocalState.Silent) {
                     yield couldNotTell(step, resource, local, why);
+                } else if (local.state() instanceof LocalState.Deferred deferred) {
+                    yield DeferredFailure.unconfirmed(step, resource, local, deferred);
                 } else if (local.state() instanceof LocalState.Adopted) {
                     yield again ? local.attempted().with(local.state()) : couldNotTell(step, resource, local, why);
                 }
@@ -261,7 +267,7 @@ public final class ActionOutcomes {
             case LocalState.Unsure _, LocalState.Recovered _, LocalState.Silent _, LocalState.Blocked _ ->
                 ResourceState.ILLSTATE;
             case LocalState.In _ -> local.note().isEmpty() ? ResourceState.ISP : ResourceState.ISU;
-            case LocalState.Failed _, LocalState.NotStarted _ -> ResourceState.OSF;
+            case LocalState.Failed _, LocalState.Deferred _, LocalState.NotStarted _ -> ResourceState.OSF;
             case LocalState.Stopping stop -> stop.reason().isEmpty() ? known.state() : ResourceState.OSF;
         };
     }

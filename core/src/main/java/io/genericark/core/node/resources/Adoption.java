@@ -12,12 +12,13 @@ import io.genericark.core.node.NodeStep;
 import io.genericark.core.node.NodeView;
 import io.genericark.core.node.lease.FailureDetector;
 import io.genericark.core.placement.Placement;
+import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.MembershipState;
-import io.genericark.core.state.NodeMode;
 
 /**
  * Takes over what an earlier process of this node left running without a lease ({@link UnprotectedStop}).
@@ -51,7 +52,7 @@ public final class Adoption {
         var node = step.cluster.nodes().get(step.self);
         return step.activity == Activity.HOLDING
                 && node != null
-                && node.mode() != NodeMode.MAINTENANCE
+                && !UnprotectedServices.mayLeaveRunning(step.cluster, node)
                 && isPending(step);
     }
 
@@ -95,10 +96,26 @@ public final class Adoption {
             return;
         }
         step.restoredWith.put(tag, placement.parametersOn(step.self, resource));
-        var why = "it was left running while ark was stopped here";
-        step.locals.put(
-                tag,
-                LocalResource.OUT.with(known.inService() ? new LocalState.Adopted("") : new LocalState.Unsure(why)));
+        step.locals.put(tag, LocalResource.OUT.with(found(step, resource)));
+    }
+
+    private static LocalState found(NodeStep step, Resource resource) {
+        var known = step.cluster.statusOf(resource.tag(), step.self);
+        if (known.state().inService()) {
+            return new LocalState.Adopted("");
+        }
+        return known.state() == ResourceState.OSF && DeferredFailure.isInServiceMaintenance(step, resource)
+                ? new LocalState.Failed(Action.QUICK_CHECK, known.note())
+                : new LocalState.Unsure("it was left running while ark was stopped here");
+    }
+
+    /** A resource in maintenance is not checked: its operator may have stopped it. */
+    static void confirm(NodeStep step, Resource resource, LocalResource local, Placement placement) {
+        if (resource.monitoring() == Monitoring.MAINTENANCE && DeferredFailure.isInServiceMaintenance(step, resource)) {
+            step.locals.put(resource.tag(), local.in(step.now, step.now, ""));
+        } else {
+            ResourceReconciler.start(step, resource, Action.QUICK_CHECK, placement);
+        }
     }
 
     /** After a check that did not find it in service. Only a failure shows that it has ended. */
@@ -106,7 +123,9 @@ public final class Adoption {
             NodeStep step, Resource resource, LocalResource local, ActionResult.Outcome outcome, String why) {
         return switch (outcome) {
             case FAILED, NOT_STARTED ->
-                local.with(new LocalState.NotIn("it has ended while ark was stopped here: " + why));
+                DeferredFailure.isInServiceMaintenance(step, resource)
+                        ? local.failed(Action.QUICK_CHECK, why)
+                        : local.with(new LocalState.NotIn("it has ended while ark was stopped here: " + why));
             case UNSUPPORTED -> local.in(step.now, LocalResource.NEVER, "");
             case CANCELLED, POSTPONED -> local.idle();
             case OK, DRIFTED, UNANSWERED, UNKNOWN, INDETERMINATE, TIMED_OUT ->

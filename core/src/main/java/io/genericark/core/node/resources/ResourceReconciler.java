@@ -24,11 +24,13 @@ import io.genericark.core.resource.LocalRecovery;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
+import io.genericark.core.rules.AutomaticSwitchback;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import java.util.List;
+import java.util.Objects;
 
 /** Brings the hierarchies that this node owns to their desired state: children are restored first, parents are removed first. */
 public final class ResourceReconciler {
@@ -130,9 +132,14 @@ public final class ResourceReconciler {
                     start(step, resource, Action.RESTORE, placement);
                 }
             }
-            case LocalState.Unsure _, LocalState.Adopted _ -> {
+            case LocalState.Unsure _ -> {
                 if (childrenIn) {
                     start(step, resource, Action.QUICK_CHECK, placement);
+                }
+            }
+            case LocalState.Adopted _ -> {
+                if (childrenIn) {
+                    Adoption.confirm(step, resource, local, placement);
                 }
             }
             case LocalState.Recovered recovered -> {
@@ -155,14 +162,23 @@ public final class ResourceReconciler {
                 }
             }
             case LocalState.Failed failed -> {
-                if (!isRecoverable(resource, local)) {
+                if (!DeferredFailure.mayReact(step, resource)) {
+                    step.locals.put(resource.tag(), DeferredFailure.of(step, resource, local, failed));
+                } else if (!isRecoverable(resource, local)) {
                     giveUp(step, resource, placement, failed.action(), failed.reason());
-                } else if (childrenIn && isWatched(step, resource)) {
+                } else if (childrenIn) {
                     step.locals.put(resource.tag(), local.attempted());
                     start(step, resource, Action.RECOVER, placement);
                 }
             }
-            case LocalState.NotStarted failed -> giveUp(step, resource, placement, failed.action(), failed.reason());
+            case LocalState.Deferred deferred -> DeferredFailure.drive(step, resource, local, deferred, placement);
+            case LocalState.NotStarted failed -> {
+                if (DeferredFailure.mayReact(step, resource)) {
+                    giveUp(step, resource, placement, failed.action(), failed.reason());
+                } else {
+                    step.locals.put(resource.tag(), DeferredFailure.of(step, resource, local, failed));
+                }
+            }
             case LocalState.Stopping _ -> {}
         }
     }
@@ -222,16 +238,14 @@ public final class ResourceReconciler {
     }
 
     static void giveUp(NodeStep step, Resource resource, Placement placement, Action action, String reason) {
-        if (isWatched(step, resource)) {
-            step.ask(new Command.GiveUp(
-                    step.self,
-                    step.incarnation,
-                    placement.epoch(),
-                    resource.tag(),
-                    action,
-                    reason,
-                    step.local(resource.tag()).silentMillis(step.cluster)));
-        }
+        step.ask(new Command.GiveUp(
+                step.self,
+                step.incarnation,
+                placement.epoch(),
+                resource.tag(),
+                action,
+                reason,
+                step.local(resource.tag()).silentMillis(step.cluster)));
     }
 
     private static boolean isRecoverable(Resource resource, LocalResource local) {
@@ -250,7 +264,7 @@ public final class ResourceReconciler {
                 && resource.wanted()
                 && (local.state() instanceof LocalState.Failed || local.state() instanceof LocalState.NotStarted)
                 && local.running() == null
-                && isWatched(step, resource)
+                && DeferredFailure.mayReact(step, resource)
                 && !isRecoverable(resource, local);
     }
 
@@ -316,10 +330,16 @@ public final class ResourceReconciler {
     }
 
     private static void forgetFailuresWhenStable(NodeStep step, Hierarchy hierarchy, Placement placement) {
+        if (placement.phase() != Phase.PLACED || !placement.remembersFailures()) {
+            return;
+        }
         var stable = hierarchy.members().stream()
+                .filter(tag -> Objects.requireNonNull(step.cluster.resources().get(tag))
+                        .wanted())
                 .map(step::local)
                 .allMatch(l -> l.state() instanceof LocalState.In in && isStable(step, in));
-        if (placement.phase() == Phase.PLACED && stable && placement.remembersFailures()) {
+        if (stable
+                && !AutomaticSwitchback.afterStability(step.cluster, hierarchy).equals(placement)) {
             step.ask(new Command.Stable(step.self, step.incarnation, placement.epoch(), hierarchy.key()));
         }
     }

@@ -31,6 +31,8 @@ public final class ResourceRemoval {
         switch (local.state()) {
             case LocalState.Out _ -> {}
             case LocalState.Stopping _ -> StoppingService.drive(step, resource, local, placement);
+            case LocalState.Deferred deferred ->
+                step.locals.put(resource.tag(), local.with(deferred.failure(), local.streak()));
             case LocalState.NotStarted failed ->
                 step.locals.put(resource.tag(), local.with(new LocalState.Out(failed.reason())));
             case LocalState.Blocked blocked -> {

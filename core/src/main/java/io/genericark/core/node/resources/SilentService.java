@@ -72,6 +72,13 @@ final class SilentService {
         if (!(local.state() instanceof LocalState.Silent silent) || !ResourceReconciler.isWatched(step, resource)) {
             return;
         }
+        var why = "no answer, " + silent.times() + " in a row: " + silent.why();
+        if (!DeferredFailure.mayReact(step, resource)) {
+            step.locals.put(
+                    resource.tag(),
+                    DeferredFailure.of(step, resource, local, new LocalState.Failed(Action.QUICK_CHECK, why)));
+            return;
+        }
         if (isRecoverPending(resource, local, silent)) {
             if (ResourceReconciler.areChildrenIn(step, resource)) {
                 var tried = silent.at(LocalState.Silent.Stage.RECOVER_TRIED);
@@ -81,7 +88,7 @@ final class SilentService {
                 return;
             }
         } else if (!hasFailedEverywhereElse(step, resource.tag())) {
-            var why = "no answer, " + silent.times() + " in a row: " + silent.why();
+
             step.locals.put(resource.tag(), ActionOutcomes.giveUp(local, Action.QUICK_CHECK, why));
             ResourceReconciler.giveUp(step, resource, placement, Action.QUICK_CHECK, why);
             return;

@@ -3,6 +3,7 @@ package io.genericark.core.node.resources;
 import io.genericark.core.Message;
 import io.genericark.core.Safeguard;
 import io.genericark.core.Severity;
+import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.node.ActionResult;
 import io.genericark.core.node.Effect;
 import io.genericark.core.node.LocalResource;
@@ -15,7 +16,6 @@ import io.genericark.core.node.StopProgress.Release;
 import io.genericark.core.node.StopProgress.Remove;
 import io.genericark.core.node.resources.StopRule.Step;
 import io.genericark.core.placement.Placement;
-import io.genericark.core.placement.ReleaseProgress;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.Tracking;
@@ -171,7 +171,8 @@ final class StoppingService {
                 Severity.ERROR,
                 "{}. Next: {}",
                 Message.unstructured(why),
-                ReleaseProgress.next(step.self, resource.tag()));
+                ReleaseAdvice.blocked(step.cluster.node(step.self), resource.tag())
+                        .text());
         var earlier = stop.before() instanceof LocalState.Blocked ? local.attempts() : 0;
         return local.withAttempts(earlier).blocked(step.now + Placement.pauseMillis(earlier) * 1_000_000, why);
     }

@@ -18,7 +18,6 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.UnprotectedServices;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
-import io.genericark.core.state.NodeMode;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -53,7 +52,7 @@ public final class UnprotectedStop {
                 && step.activity == Activity.HOLDING
                 && node != null
                 && node.presence() == MembershipState.JOINED
-                && node.mode() == NodeMode.MAINTENANCE
+                && UnprotectedServices.mayLeaveRunning(step.cluster, node)
                 && canLeaveRunning(step)
                 && (change == null || !step.self.equals(change.removing()));
     }
@@ -112,6 +111,7 @@ public final class UnprotectedStop {
                     LocalState.Adopted _,
                     LocalState.Silent _,
                     LocalState.Failed _,
+                    LocalState.Deferred _,
                     LocalState.NotStarted _,
                     LocalState.Blocked _ -> true;
             case LocalState.Unsure _,

@@ -186,6 +186,7 @@ final class ServiceAlerts {
         return isQuestion(operation, state)
                 ? FailoverQuestions.next(Hierarchies.of(state, operation.tags().first()))
                         .text()
+                        .text()
                 : "ark why " + operation.subject();
     }
 

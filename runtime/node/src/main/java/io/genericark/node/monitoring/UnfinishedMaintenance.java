@@ -3,7 +3,6 @@ package io.genericark.node.monitoring;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.NodeMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +37,7 @@ final class UnfinishedMaintenance {
 
     List<Diagnostic> find(ClusterState state, long nowNanos) {
         var node = state.nodes().get(self);
-        if (node == null || node.mode() != NodeMode.MAINTENANCE) {
+        if (node == null || !node.hasMaintenance()) {
             wasEnded |= sinceNanos != null && nowNanos - sinceNanos >= PATIENCE.toNanos();
             sinceNanos = null;
             return List.of();
@@ -63,7 +62,8 @@ final class UnfinishedMaintenance {
         }
         try (var files = Files.newDirectoryStream(notes, Files::isReadable)) {
             for (var file : files) {
-                if (Files.readString(file).strip().equals(self + " online")) {
+                if (List.of(self + " online", self + " standby")
+                        .contains(Files.readString(file).strip())) {
                     return true;
                 }
             }

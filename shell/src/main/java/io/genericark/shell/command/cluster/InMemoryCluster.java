@@ -13,6 +13,7 @@ import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.core.state.NodeRole;
@@ -140,7 +141,7 @@ final class InMemoryCluster implements NodeAccess.Transport {
             Hierarchies.withAncestors(state, tag).forEach(each -> goals.put(each, DesiredState.OUT_OF_SERVICE));
         } else if (command instanceof Command.SetMonitoring(Tag tag, Monitoring next)) {
             monitoring.put(tag, next);
-        } else if (command instanceof Command.SetMode(NodeId node, NodeMode next)) {
+        } else if (command instanceof Command.SetMode(NodeId node, NodeMode next, Drain _)) {
             modes.put(node, next);
         } else if (command instanceof Command.EndMode(NodeId node, NodeMode ended)) {
             modes.merge(node, NodeMode.ONLINE, (defined, online) -> defined == ended ? online : defined);

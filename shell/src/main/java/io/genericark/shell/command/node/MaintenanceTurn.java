@@ -8,6 +8,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.command.Command.EndMode;
 import io.genericark.core.command.Command.SetMode;
 import io.genericark.core.rules.UnprotectedServices;
+import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.Feature;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.NodeMode;
@@ -57,8 +58,9 @@ final class MaintenanceTurn {
     int begin() throws InterruptedException {
         while (true) {
             var snapshot = await(this::missing);
-            var before = Lookup.node(snapshot, node).mode();
-            if (before == NodeMode.STANDBY) {
+            var before = Lookup.node(snapshot, node);
+            if (before.mode() == NodeMode.STANDBY && !snapshot.state().has(Feature.MAINTENANCE_WHILE_DRAINED)) {
+                await(this::notEmpty);
                 return submitter.unchanged(
                         node + " is drained and has no services to keep. Next, there: systemctl stop ark");
             }
@@ -82,7 +84,7 @@ final class MaintenanceTurn {
     }
 
     private Progress isFirst(ClusterSnapshot snapshot) {
-        if (Lookup.node(snapshot, node).mode() != NodeMode.MAINTENANCE) {
+        if (!Lookup.node(snapshot, node).hasMaintenance()) {
             return new Progress.Going(Message.of("{} is not in maintenance yet", node));
         }
         var missing = missing(snapshot);
@@ -106,13 +108,21 @@ final class MaintenanceTurn {
                                 node));
     }
 
-    private void withdraw(NodeMode before) {
+    /** Until an upgrade is finished, a drained node cannot leave its services running. */
+    private Optional<Later> notEmpty(ClusterSnapshot snapshot) {
+        var progress = Progress.empty(snapshot, node);
+        return progress instanceof Progress.Done
+                ? Optional.empty()
+                : Optional.of(new Later(progress.message(), "ark status"));
+    }
+
+    private void withdraw(ClusterNode before) {
         var snapshot = ark.node().snapshot();
-        if (before == NodeMode.ONLINE && Lookup.node(snapshot, node).mode() == NodeMode.MAINTENANCE) {
+        if (!before.hasMaintenance() && Lookup.node(snapshot, node).hasMaintenance()) {
             submitter.quietly(
                     snapshot.state().has(Feature.EXPLICIT_MODES)
                             ? new EndMode(node, NodeMode.MAINTENANCE)
-                            : new SetMode(node, before));
+                            : new SetMode(node, before.mode()));
         }
     }
 

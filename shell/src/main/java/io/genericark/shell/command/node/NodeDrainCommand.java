@@ -3,6 +3,11 @@ package io.genericark.shell.command.node;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command.SetMode;
+import io.genericark.core.health.HealthProblems;
+import io.genericark.core.health.Problem;
+import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Drain;
+import io.genericark.core.state.Feature;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Lookup;
@@ -17,7 +22,6 @@ import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.Progress;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,7 +52,8 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var snapshot = snapshot();
-        var command = new SetMode(node, NodeMode.STANDBY);
+        var isForced = force && snapshot.state().has(Feature.SAFE_DRAINS); // before, every drain is
+        var command = new SetMode(node, NodeMode.STANDBY, isForced ? Drain.FORCED : Drain.SAFE);
         return force ? empty(snapshot, command) : drain(snapshot, command);
     }
 
@@ -70,8 +75,8 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
                 .toList();
         Plans.requirePossible(snapshot, List.of(command));
         var after = Plans.afterMoves(snapshot, command);
-        services.forEach(
-                tag -> requireSuccessor(snapshot, tag, after.placementOf(tag).owner()));
+        services.forEach(tag -> requireSuccessor(snapshot, after, tag));
+        plans().requireHarmless(snapshot, List.of(command));
         var writes = new VipMoves(ark()).checkLeaving(snapshot, node, after);
         if (!yes) {
             plans().confirm(snapshot, command, writes);
@@ -80,7 +85,18 @@ final class NodeDrainCommand extends Subcommand implements Callable<Integer> {
     }
 
     /** A node that has just died counts as lost only when a majority has noticed it. */
-    private void requireSuccessor(ClusterSnapshot snapshot, Tag tag, @Nullable NodeId next) {
+    private void requireSuccessor(ClusterSnapshot snapshot, ClusterState after, Tag tag) {
+        var why = HealthProblems.notDrained(after, Hierarchies.of(after, tag)).map(Problem::why);
+        if (why.isPresent()) {
+            throw Exit.REFUSED.failure(
+                    "{} would not move from {}, so nothing was done: {}. Next: ark why {}; to go ahead anyway: ark node drain {} --force",
+                    tag,
+                    node,
+                    why.get(),
+                    tag,
+                    node);
+        }
+        var next = after.placementOf(tag).owner();
         if (next == null || next.equals(node) || !snapshot.isHeard(next)) {
             throw Exit.REFUSED.failure(
                     "{} would not move from {} to a running node, so nothing was done. Next: ark why {}; to go ahead"

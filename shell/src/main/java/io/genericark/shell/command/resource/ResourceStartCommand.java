@@ -3,6 +3,7 @@ package io.genericark.shell.command.resource;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.Remedies;
 import io.genericark.core.command.Command.Restore;
 import io.genericark.core.health.StorageProblems;
 import io.genericark.core.health.TrackingProblems;
@@ -71,7 +72,9 @@ final class ResourceStartCommand extends Subcommand implements Callable<Integer>
                 .toList();
         StorageProblems.firstMissing(state, started).ifPresent(missing -> {
             throw Exit.REFUSED.failure(
-                    "{}. Next: {}", Message.of("{}: {}", missing.what(), missing.why()), missing.next());
+                    "{}. Next: {}",
+                    Message.of("{}: {}", missing.what(), missing.why()),
+                    Remedies.depend(missing.parent(), missing.child()).text());
         });
     }
 }

@@ -7,6 +7,7 @@ import io.genericark.core.command.Command.CancelSwitchover;
 import io.genericark.core.command.Command.ScheduleSwitchover;
 import io.genericark.core.command.Command.Switchover;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.rules.BlockedReleases;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.shell.command.common.CommandSubmitter;
 import io.genericark.shell.command.common.Placeholders;
@@ -79,7 +80,9 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
             description = "move it later: 02:00, 2027-01-31T02:00+09:00 or +30m; without an offset, in your time zone")
     private @Nullable String at;
 
-    @Option(names = "--cancel", description = "cancel the switchover that is scheduled, or still being prepared")
+    @Option(
+            names = "--cancel",
+            description = "cancel the switchover that is scheduled, still being prepared, or blocked by a failed stop")
     private boolean cancel;
 
     @Option(names = "--yes", description = "do not ask")
@@ -144,7 +147,7 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
                         now -> Progress.switchedOver(snapshot, now, command.tag(), command.to()));
     }
 
-    private int cancel() {
+    private int cancel() throws InterruptedException {
         if (target != null || named != null || at != null || plan || force || !reason.isEmpty()) {
             throw new CommandFailure(
                     Exit.USAGE,
@@ -153,7 +156,13 @@ public final class SwitchoverCommand extends Subcommand implements Callable<Inte
                                     + " --cancel",
                             tag));
         }
-        return new CommandSubmitter(ark()).now(new CancelSwitchover(tag));
+        var command = new CancelSwitchover(tag);
+        var state = ark().node().bareSnapshot().state();
+        var returns =
+                state.resources().containsKey(tag) && BlockedReleases.canBeCalledOff(state, Hierarchies.of(state, tag));
+        return returns
+                ? submitter().service(command, wait, now -> Progress.toService(now, moved(now), null))
+                : submitter().now(command);
     }
 
     /** Does not ask: nothing is interrupted yet, and the answer says how to cancel. */

@@ -1,6 +1,7 @@
 package io.genericark.shell.command.syntax;
 
 import io.genericark.core.placement.Colocation;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Failover;
 import io.genericark.core.placement.FailoverAnswer;
 import io.genericark.core.placement.FailoverPolicy;
@@ -121,7 +122,8 @@ public final class PolicyTable {
 
             - `intelligent`: the service stays where it is until you run `ark switchover`.
             - `automatic`: the service moves back, which interrupts it once more. It does not return to a node
-              that you moved it away from, unless that node has left the cluster and rejoined since.
+              that you moved it away from, unless that node has left the cluster and rejoined since. Nor does it
+              return to a node where it has failed, until `ark resource clear` or a restart of that node.
 
             Automatic switchback obeys [`failover`](#failover): `site` keeps it within the site, and `ask` and `notify`
             prevent it."""),
@@ -221,7 +223,22 @@ public final class PolicyTable {
                             """
             After how many failed restarts the machine reboots, if the service can run on no other node.
             The machine also reboots if the failed service cannot be stopped. There is no second reboot until the service has
-            run for 10 minutes, and none during maintenance. See [One server](../guides/one-server.md).""")));
+            run for 10 minutes, and none during maintenance. See [One server](../guides/one-server.md)."""),
+                    new Row<>(
+                            "failed-stop",
+                            PolicyType.oneOf(FailedStop.class),
+                            FailoverPolicy::failedStop,
+                            FailoverPolicy::with,
+                            """
+            What happens when a resource cannot be stopped on its node.
+            One resource with `fence` is enough for its whole service.
+
+            - `block`: the service starts on no other node until the stop succeeds, or until you decide.
+            - `fence`: if another node would start the service, the cluster shuts its node down. The other services of
+              that node fail over, too. This needs fencing, and never happens while that node or one of its services
+              is in maintenance.
+
+            See [When a stop is blocked](../operate/stopping.md#when-a-stop-is-blocked).""")));
 
     public static final PolicyGroup<Colocation> COLOCATION = new PolicyGroup<>(
             Colocation.ANY,

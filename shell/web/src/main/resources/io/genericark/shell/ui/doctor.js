@@ -1,7 +1,7 @@
 // The findings of ark doctor on this node. What the nodes find by themselves is among the problems.
 
 import { examine } from './actions.js';
-import { badge, button, card, command, toneOf } from './parts.js';
+import { advice, badge, button, card, toneOf } from './parts.js';
 import { h } from './preact.js';
 import { state } from './state.js';
 import { t } from './text.js';
@@ -36,5 +36,5 @@ function findingsOf(examination) {
 function row(finding) {
   const word = { ERROR: t('Error'), WARNING: t('Warning') }[finding.severity] ?? t('unknown');
   const text = [finding.tag, finding.what, finding.why].filter(Boolean).join(': ');
-  return h('li', { class: 'finding' }, badge(toneOf(finding.severity), word), h('span', null, text), command(finding.next));
+  return h('li', { class: 'finding' }, badge(toneOf(finding.severity), word), h('span', null, text), advice(finding.next));
 }

@@ -25,7 +25,26 @@ export function badge(tone, word) {
 
 /** @param {string} text */
 export function command(text) {
-  return text ? h('code', { class: 'command' }, text) : null;
+  return h('code', { class: 'command' }, text);
+}
+
+/**
+ * What to do next, as a sentence. Only its real commands are set for copying.
+ * @param {string} text
+ * @param {string[]} commands
+ */
+export function advice(text, commands = []) {
+  return text ? h('span', { class: 'advice' }, withCommands(text, [...commands].sort((a, b) => b.length - a.length))) : null;
+}
+
+/**
+ * @param {string} text
+ * @param {string[]} commands the longest first, because one may begin with another
+ * @returns {(string | ReturnType<typeof command>)[]}
+ */
+function withCommands(text, [first, ...rest]) {
+  if (first === undefined) return [text];
+  return text.split(first).flatMap((part, index) => [...(index > 0 ? [command(first)] : []), ...withCommands(part, rest)]);
 }
 
 /**

@@ -1,7 +1,7 @@
 // The first lines: whether all is well, who serves, how old this is, and what to do about each problem.
 
 import { leave } from './actions.js';
-import { badge, button, command, number, toneOf } from './parts.js';
+import { advice, badge, button, number, toneOf } from './parts.js';
 import { h } from './preact.js';
 import { state, update } from './state.js';
 import { ago, chooseLanguage, language, t } from './text.js';
@@ -83,7 +83,7 @@ export function problems(status) {
     state.failure && h('p', { class: 'problem bad', role: 'alert' }, badge('bad', t('Error')), h('span', null, state.failure)),
     errorsFirst.map((problem) => {
       const tone = toneOf(problem.severity);
-      return h('p', { class: `problem ${tone}` }, badge(tone, tone === 'bad' ? t('Error') : t('Warning')), h('span', null, number(problem.number), problem.text), command(problem.next));
+      return h('p', { class: `problem ${tone}` }, badge(tone, tone === 'bad' ? t('Error') : t('Warning')), h('span', null, number(problem.number), problem.text), advice(problem.next, problem.commands));
     }),
   );
 }

@@ -63,7 +63,7 @@ interface Status {
   hierarchies: HierarchyRow[];
   resources: ResourceRow[];
   copies: Copy[];
-  problems: { severity: Severity; subject: string; text: string; next: string; number: string }[];
+  problems: { severity: Severity; subject: string; text: string; next: string; commands: string[]; number: string }[];
   store: string;
 }
 

@@ -1,0 +1,31 @@
+package io.genericark.core.advice;
+
+import io.genericark.core.Tag;
+import io.genericark.core.state.ClusterNode;
+
+/** What to do about a resource that may still run on a node. Events and problems give the same advice. */
+public final class ReleaseAdvice {
+    private ReleaseAdvice() {}
+
+    /** Its owner could not remove it. */
+    public static Advice blocked(ClusterNode owner, Tag tag) {
+        var stop = Remedies.stopByHand(owner.id(), tag, "stop it on {}", owner.id());
+        return Advice.choice(
+                "{}; or remove it again: {}",
+                Advice.steps("{}, then: {}", stop, Remedies.confirmReleased(owner, tag)),
+                Remedies.clear(tag));
+    }
+
+    /** A node could not release it, and does not own it any more. */
+    public static Advice left(ClusterNode node, Tag tag) {
+        var stop = Remedies.stopByHand(node.id(), tag, "stop {} on {}", tag, node.id());
+        return Advice.steps("{}, then: {}", stop, Remedies.confirmReleased(node, tag));
+    }
+
+    /** The node has left it running while ark is stopped there. */
+    public static Advice unprotected(ClusterNode node) {
+        var off = Remedies.work(Remedy.Task.POWER_OFF, node.id(), "if that machine is off");
+        return Advice.choice(
+                "{}; or, {}", Remedies.startArk(node.id()), Advice.steps("{}: {}", off, Remedies.confirmLost(node)));
+    }
+}
