@@ -6,6 +6,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.NodeId;
 import io.genericark.rehearsal.RehearsalFindings;
 import io.genericark.shell.session.Exit;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,18 @@ class RehearseCommandTest extends WithWebService {
     }
 
     @Test
+    void aRepairGoesOnWhileItMakesProgress() {
+        var left = new ArrayList<>(List.of("rtb-1", "rtb-2", "rtb-3", "rtb-4", "rtb-5", "rtb-6"));
+        cluster.findings.put(FakeCluster.A, new RehearsalFindings(left, List.of(), List.of()));
+        cluster.onRepair = () -> {
+            left.removeLast();
+            cluster.findings.put(FakeCluster.A, new RehearsalFindings(left, List.of(), List.of()));
+        };
+
+        assertThat(ark("vip repair vip").code()).isEqualTo(Exit.OK.code());
+    }
+
+    @Test
     void aRepairThatDoesNotHelpIsGivenUp() {
         cluster.findings.put(FakeCluster.A, ASTRAY);
 
@@ -99,6 +112,22 @@ class RehearseCommandTest extends WithWebService {
 
         assertThat(ran.code()).isEqualTo(Exit.FAILED.code());
         assertThat(ran.err()).contains("could not read the routes of vip: throttled");
+    }
+
+    @Test
+    void aRegionThatCouldNotBeReadIsNamedAndLeftToTheOwnersRepair() {
+        var unread = Diagnostic.warning("the paths through us-west-2", "no answer; clients there may be cut off", "");
+        cluster.findings.put(FakeCluster.A, new RehearsalFindings(List.of(), List.of(), List.of(unread)));
+
+        for (var ran : List.of(ark("vip repair vip"), ark("vip repair vip --plan"))) {
+            assertThat(ran.code()).isEqualTo(Exit.DEGRADED.code());
+            assertThat(ran.out())
+                    .contains("could not be checked", "us-west-2", "clients there may be cut off")
+                    .doesNotContain("no route has to change");
+        }
+
+        cluster.onRepair = cluster.findings::clear;
+        assertThat(ark("vip repair vip").code()).isEqualTo(Exit.OK.code());
     }
 
     @ParameterizedTest

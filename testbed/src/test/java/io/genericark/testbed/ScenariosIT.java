@@ -42,7 +42,7 @@ class ScenariosIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"region-down", "owner-dies-midway", "terminate-owner"})
+    @ValueSource(strings = {"region-down", "region-ill", "owner-dies-midway", "terminate-owner"})
     void theCommandsOfThePageLeadClientsInAThirdRegionToTheOwnerWhateverFailsOnTheWay(String name) throws IOException {
         assertPasses(name, "cross-region.md");
     }

@@ -5,6 +5,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.api.Plannable.Step;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.GracePeriod;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * write is done. EC2's reads lag behind its writes, so one that does not show causes only a warning, unless a {@link Wait} depends on it.
  * A refused change is skipped, and the rest continues.
  *
- * <p>A pending change never fails or delays the action: a DEFERRABLE one, and every change while the resource is in service already. It is
- * retried only when nothing else is missing: for as long as it is only throttled, otherwise for the time of one longest call. What is
- * still missing then becomes a warning.
+ * <p>A pending change never fails the action: a DEFERRABLE one, and every change while the resource is in service already. It is
+ * retried only when nothing else is missing. From then on the action has the {@link GracePeriod} for all writes, waits and reads, and at most
+ * half of its time. What is still missing then becomes a warning, and the next check reports it as drift.
  *
  * <p>While a plan begins with a {@link Wait}, the state is read twice a second and nothing is written.
  */
@@ -42,10 +44,10 @@ final class Convergence<S, T extends Change> {
     /** About a minute, for a write that must show before the action can go on. */
     private static final int CHECKS_BEFORE_GOING_ON = 32;
 
-    private static final Duration VERIFICATION = Duration.ofSeconds(5);
     private static final Duration WAIT_INTERVAL = Duration.ofMillis(500);
 
     private final ReconcilingKit<S, T> kit;
+    private final ReconcilingKit.Observer<S> observer;
     private final ReconcilingKit.Planner<S, T> planner;
     private final KitContext ctx;
     private final Pause pause;
@@ -58,12 +60,20 @@ final class Convergence<S, T extends Change> {
     private boolean allWritten;
     private boolean waitFollows;
     private boolean takesOver;
-    private @Nullable Duration leftWhenOnlyPending;
+    /** The time that the action has left when the grace period ends; null while that has not begun. */
+    private @Nullable Duration endOfGrace;
+
     private volatile @Nullable KitException gateClosed;
 
-    Convergence(ReconcilingKit<S, T> kit, ReconcilingKit.Planner<S, T> planner, KitContext ctx, Pause pause)
+    Convergence(
+            ReconcilingKit<S, T> kit,
+            ReconcilingKit.Observer<S> observer,
+            ReconcilingKit.Planner<S, T> planner,
+            KitContext ctx,
+            Pause pause)
             throws KitException {
         this.kit = kit;
+        this.observer = observer;
         this.planner = planner;
         this.persistence = kit.persistence(ctx);
         this.attempts = new TargetProgress(persistence.attempts());
@@ -75,7 +85,7 @@ final class Convergence<S, T extends Change> {
 
     /** Runs, and first logs what differs: for a repair, after which the cause can no longer be seen. */
     void runAndShow() throws KitException {
-        Reconciliation<T> plan = observeAndPlan();
+        Reconciliation<T> plan = observeAndPlan(ctx::timeLeft);
         plan.changes()
                 .forEach(change -> ctx.log().warn("repairing: {}", change.step().why()));
         run(plan);
@@ -88,7 +98,7 @@ final class Convergence<S, T extends Change> {
     }
 
     void run() throws KitException {
-        run(observeAndPlan());
+        run(observeAndPlan(ctx::timeLeft));
     }
 
     private void run(Reconciliation<T> first) throws KitException {
@@ -106,13 +116,19 @@ final class Convergence<S, T extends Change> {
 
     /** Reads the state again; empty if that fails while only pending changes are left: the resource is in service already. */
     private Optional<Reconciliation<T>> observeAfter(Reconciliation<T> plan) throws KitException {
+        if (!isOnlyPending(plan)) {
+            return Optional.of(observeAndPlan(ctx::timeLeft));
+        }
+        boolean verifies = isWritten(plan) && !waitFollows;
         try {
-            return Optional.of(isWritten(plan) && !waitFollows ? readOnce(verificationTime()) : observeAndPlan());
+            return Optional.of(verifies ? readOnce(graceLeft()) : observeAndPlan(this::graceLeft));
         } catch (KitException e) {
-            if (!isOnlyPending(plan) || Thread.currentThread().isInterrupted()) {
+            if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            ctx.warn("the last write could not be verified: " + e.getMessage());
+            if (verifies || graceLeft().isPositive()) {
+                ctx.warn("the last write could not be verified: " + e.getMessage());
+            }
             return Optional.empty();
         }
     }
@@ -121,25 +137,38 @@ final class Convergence<S, T extends Change> {
         return plan.changes().stream().allMatch(change -> attempts.isWritten(targetOf(change)));
     }
 
-    private Duration verificationTime() {
-        return Collections.min(List.of(ctx.timeLeft().dividedBy(2), VERIFICATION.plus(ctx.longestCall())));
+    /** The time that may still be spent on this plan. */
+    private Duration timeFor(Reconciliation<T> plan) {
+        return isOnlyPending(plan) ? graceLeft() : ctx.timeLeft();
+    }
+
+    /** Begins the grace period, unless it has begun. */
+    private Duration graceLeft() {
+        Duration left = ctx.timeLeft();
+        if (endOfGrace == null) {
+            endOfGrace = left.minus(Collections.min(List.of(GracePeriod.of(ctx.longestCall()), left.dividedBy(2))));
+        }
+        return Collections.max(List.of(Duration.ZERO, left.minus(endOfGrace)));
     }
 
     private Reconciliation<T> withoutWritten(Reconciliation<T> plan) {
         return new Reconciliation<>(
-                plan.obstacles().isEmpty() ? ServiceState.IN_SERVICE : plan.service(),
-                plan.changes().stream()
-                        .filter(change -> !attempts.isWritten(targetOf(change)))
-                        .toList(),
-                plan.obstacles(),
-                plan.remarks());
+                        plan.obstacles().isEmpty() ? ServiceState.IN_SERVICE : plan.service(),
+                        plan.changes().stream()
+                                .filter(change -> change instanceof Wait || !attempts.isWritten(targetOf(change)))
+                                .toList(),
+                        plan.obstacles(),
+                        plan.remarks())
+                .withUnread(plan.unread());
     }
 
     private void finish(Reconciliation<T> plan) throws KitException {
-        for (String remark : plan.remarks()) {
-            ctx.warn(remark);
+        plan.notes().forEach(ctx::warn);
+        if (!plan.changes().isEmpty() && plan.changes().getFirst() instanceof Wait wait) {
+            ctx.warn(String.valueOf(wait.overdue().getMessage()));
+        } else {
+            attempts.warnings(plan.changes()).forEach(ctx::warn);
         }
-        attempts.warnings(plan.changes()).forEach(ctx::warn);
         if (plan.service() == ServiceState.IN_SERVICE) {
             plan.obstacles().forEach(obstacle -> ctx.warn(String.valueOf(obstacle.getMessage())));
         } else if (!plan.obstacles().isEmpty()) {
@@ -156,45 +185,33 @@ final class Convergence<S, T extends Change> {
             return false;
         }
         if (!isOnlyPending(plan)) {
+            endOfGrace = null;
             return true;
         }
-        giveUp(plan);
+        if (plan.changes().getFirst() instanceof Wait) {
+            return graceLeft().compareTo(WAIT_INTERVAL.multipliedBy(2)) > 0;
+        }
         if (plan.changes().stream().anyMatch(attempts::isOpen)) {
-            return true;
+            return graceLeft().isPositive();
         }
         return plan.changes().stream().noneMatch(change -> attempts.isLeft(targetOf(change)))
                 && checksAfterWriting < CHECKS_AFTER_WRITING
-                && hasTimeFor(nextPause);
-    }
-
-    /** Gives up pending changes that failed, are not throttled, and were retried for one longest call after the rest was done. */
-    private void giveUp(Reconciliation<T> plan) {
-        List<String> inVain = plan.changes().stream()
-                .map(Convergence::targetOf)
-                .filter(attempts::isInVain)
-                .toList();
-        Duration before = leftWhenOnlyPending;
-        if (before == null && !inVain.isEmpty()) {
-            leftWhenOnlyPending = ctx.timeLeft();
-        } else if (before != null
-                && before.minus(ctx.timeLeft()).plus(nextPause).compareTo(ctx.longestCall()) > 0) {
-            attempts.giveUp(inVain);
-        }
+                && graceLeft().compareTo(nextPause) > 0;
     }
 
     /**
      * Reads the state, and retries temporary failures while there is time. If the time runs out during a retry, the previous
      * failure is thrown, because it says more.
      */
-    private Reconciliation<T> observeAndPlan() throws KitException {
+    private Reconciliation<T> observeAndPlan(Supplier<Duration> timeLeft) throws KitException {
         @Nullable KitException before = null;
         while (true) {
             try {
-                return readOnce(ctx.timeLeft());
+                return readOnce(timeLeft.get());
             } catch (KitException e) {
                 if (e.kind() != Kind.TRANSIENT
                         || Thread.currentThread().isInterrupted()
-                        || !hasTimeFor(nextPause.multipliedBy(2))) {
+                        || timeLeft.get().compareTo(nextPause.multipliedBy(2)) <= 0) {
                     throw unseen(before != null && Parallel.isCutOff(e) ? before : e);
                 }
                 before = e;
@@ -207,7 +224,7 @@ final class Convergence<S, T extends Change> {
     private Reconciliation<T> readOnce(Duration limit) throws KitException {
         boolean written = allWritten;
         allWritten = false;
-        S seen = ReconcilingKit.read(ctx, limit, written ? kit::observeWritten : kit::observe);
+        S seen = kit.read(ctx, limit, written ? kit::observeWritten : observer);
         Reconciliation<T> plan = planner.plan(ctx.parameters(), seen);
         if (takesOver && !written && plan.obstacles().isEmpty()) {
             plan = plan.after(plan.rewrites().stream()
@@ -263,7 +280,7 @@ final class Convergence<S, T extends Change> {
 
     /** Pauses once, if that leaves time to read again. A wait shows that the writes before it took effect. */
     private void await(Wait wait) throws KitException {
-        if (!hasTimeFor(WAIT_INTERVAL.multipliedBy(2))) {
+        if (ctx.timeLeft().compareTo(WAIT_INTERVAL.multipliedBy(2)) <= 0) {
             throw wait.overdue();
         }
         if (awaited.add(wait.step())) {
@@ -279,8 +296,9 @@ final class Convergence<S, T extends Change> {
         Map<String, Optional<KitException>> outcomes = new ConvergencePass<>(
                         open,
                         target -> planned.contains(target) ? attempts.failure(target) : Optional.empty(),
-                        this::writeOnce)
-                .run(ctx.timeLeft());
+                        this::writeOnce,
+                        kit.scheduler)
+                .run(timeFor(plan), this::graceLeft);
         KitException closed = gateClosed;
         if (closed != null) {
             throw closed;
@@ -320,12 +338,11 @@ final class Convergence<S, T extends Change> {
     }
 
     private void send(T change) throws KitException {
-        Future<@Nullable Void> end = Parallel.<@Nullable Void>all(ctx.longestCall(), List.of(() -> {
-                    passGate();
-                    kit.apply(ctx, change);
-                    return null;
-                }))
-                .getFirst();
+        Future<@Nullable Void> end = Parallel.<@Nullable Void>one(kit.scheduler, ctx.longestCall(), () -> {
+            passGate();
+            kit.apply(ctx, change);
+            return null;
+        });
         if (end.state() == Future.State.CANCELLED) {
             throw new KitException(
                     Kind.INDETERMINATE,
@@ -348,7 +365,7 @@ final class Convergence<S, T extends Change> {
     }
 
     private boolean restOrGiveUp(Reconciliation<T> plan) throws KitException {
-        if (!hasTimeFor(nextPause)) {
+        if (timeFor(plan).compareTo(nextPause) <= 0) {
             if (isOnlyPending(plan)) {
                 return false;
             }
@@ -356,10 +373,6 @@ final class Convergence<S, T extends Change> {
         }
         rest();
         return true;
-    }
-
-    private boolean hasTimeFor(Duration rest) {
-        return ctx.timeLeft().compareTo(rest) > 0;
     }
 
     private void rest() throws KitException {

@@ -3,6 +3,7 @@ package io.genericark.aws;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.calls.Parallel;
+import io.genericark.aws.calls.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,16 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +35,7 @@ final class ConvergencePass<T extends Change> {
     private final Function<String, Optional<KitException>> outside;
 
     private final Write<T> write;
+    private final Scheduler scheduler;
     private final Map<String, CompletableFuture<Optional<KitException>>> ends = new LinkedHashMap<>();
     private final Set<String> begun = ConcurrentHashMap.newKeySet();
 
@@ -45,12 +45,14 @@ final class ConvergencePass<T extends Change> {
         void make(T change, Runnable begun) throws KitException;
     }
 
-    ConvergencePass(List<T> changes, Function<String, Optional<KitException>> outside, Write<T> write) {
+    ConvergencePass(
+            List<T> changes, Function<String, Optional<KitException>> outside, Write<T> write, Scheduler scheduler) {
         this.changes = awaitedFirst(changes).stream()
                 .collect(Collectors.groupingBy(
                         change -> change.step().target(), LinkedHashMap::new, Collectors.toList()));
         this.outside = outside;
         this.write = write;
+        this.scheduler = scheduler;
         this.changes.keySet().forEach(target -> ends.put(target, new CompletableFuture<>()));
     }
 
@@ -68,18 +70,18 @@ final class ConvergencePass<T extends Change> {
      * Makes the changes; blocks until all have finished, or for this time at most. After a needed change fails, pending changes that
      * have not started are postponed, so that the next pass starts soon.
      *
+     * @param grace how much longer the pending changes may take; asked when the needed ones are made
      * @return for each target why it was not written, or empty if it was; without postponed targets
      * @throws KitException TRANSIENT when the action was cancelled
      */
-    Map<String, Optional<KitException>> run(Duration timeLeft) throws KitException {
-        long deadline = System.nanoTime() + timeLeft.toNanos();
+    Map<String, Optional<KitException>> run(Duration timeLeft, Supplier<Duration> grace) throws KitException {
+        long deadline = scheduler.after(timeLeft);
         Map<String, Future<@Nullable Void>> pieces = new LinkedHashMap<>();
         Set<String> putOff = new HashSet<>();
-        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("aws-", 0).factory())) {
+        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(scheduler)) {
             try {
                 changes.keySet().forEach(target -> pieces.put(target, threads.submit(() -> piece(target))));
-                await(pieces, putOff, deadline);
+                await(pieces, putOff, deadline, grace);
             } catch (InterruptedException e) {
                 throw Parallel.cancelled("the action did not finish", e);
             } finally {
@@ -89,7 +91,8 @@ final class ConvergencePass<T extends Change> {
         return outcomes(pieces, putOff); // when no thread runs any more
     }
 
-    private void await(Map<String, Future<@Nullable Void>> pieces, Set<String> putOff, long deadline)
+    private void await(
+            Map<String, Future<@Nullable Void>> pieces, Set<String> putOff, long deadline, Supplier<Duration> grace)
             throws InterruptedException {
         boolean failed = false;
         for (String target : changes.keySet()) {
@@ -102,26 +105,22 @@ final class ConvergencePass<T extends Change> {
                 }
             });
         }
+        long end = failed ? deadline : scheduler.after(grace.get());
         for (Future<@Nullable Void> piece : pieces.values()) {
-            await(piece, deadline);
+            await(piece, end);
         }
     }
 
-    private static boolean isMade(Map<String, Future<@Nullable Void>> pieces, String target, long deadline)
+    private boolean isMade(Map<String, Future<@Nullable Void>> pieces, String target, long deadline)
             throws InterruptedException {
         Future<@Nullable Void> piece = Objects.requireNonNull(pieces.get(target));
         await(piece, deadline);
         return piece.state() == Future.State.SUCCESS;
     }
 
-    private static void await(Future<@Nullable Void> piece, long deadline) throws InterruptedException {
-        try {
-            var _ = piece.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            piece.cancel(true);
-        } catch (ExecutionException | CancellationException e) {
-            // its state says so
-        }
+    private void await(Future<@Nullable Void> piece, long deadline) throws InterruptedException {
+        scheduler.await(piece, deadline);
+        piece.cancel(true);
     }
 
     private Map<String, Optional<KitException>> outcomes(

@@ -16,7 +16,7 @@ public abstract class Ec2Kit<S, T extends Change> extends ReconcilingKit<S, T> {
 
     /** A kit that waits between attempts with {@code pause}. */
     protected Ec2Kit(KitDescriptor descriptor, AwsNode node, Pause pause) {
-        super(pause);
+        super(pause, node.scheduler());
         this.descriptor = descriptor;
         this.node = node;
     }

@@ -15,9 +15,15 @@ import java.util.stream.Stream;
  * @param remarks what is not changed and hinders nothing, one line each
  * @param rewrites the writes that seem to be in place, although an earlier owner may have changed their targets. The read may be older
  *     than that change, so a takeover makes them, too
+ * @param unread what did not answer, or failed for a reason that may pass, one line each. It may need changes, so it counts as drift
  */
 public record Reconciliation<T extends Change>(
-        ServiceState service, List<T> changes, List<KitException> obstacles, List<String> remarks, List<T> rewrites) {
+        ServiceState service,
+        List<T> changes,
+        List<KitException> obstacles,
+        List<String> remarks,
+        List<T> rewrites,
+        List<String> unread) {
 
     /** Copies. */
     public Reconciliation {
@@ -25,16 +31,27 @@ public record Reconciliation<T extends Change>(
         obstacles = List.copyOf(obstacles);
         remarks = List.copyOf(remarks);
         rewrites = List.copyOf(rewrites);
+        unread = List.copyOf(unread);
     }
 
-    /** Without rewrites. */
+    /** Without rewrites, and with everything read. */
     public Reconciliation(ServiceState service, List<T> changes, List<KitException> obstacles, List<String> remarks) {
-        this(service, changes, obstacles, remarks, List.of());
+        this(service, changes, obstacles, remarks, List.of(), List.of());
     }
 
     /** The same with these rewrites. */
     public Reconciliation<T> withRewrites(List<T> writes) {
-        return new Reconciliation<>(service, changes, obstacles, remarks, writes);
+        return new Reconciliation<>(service, changes, obstacles, remarks, writes, unread);
+    }
+
+    /** The same with these parts unread. */
+    public Reconciliation<T> withUnread(List<String> parts) {
+        return new Reconciliation<>(service, changes, obstacles, remarks, rewrites, parts);
+    }
+
+    /** What was not read, and the remarks. */
+    List<String> notes() {
+        return Stream.concat(unread.stream(), remarks.stream()).toList();
     }
 
     /** Adds these remarks. */
@@ -44,20 +61,31 @@ public record Reconciliation<T extends Change>(
                 changes,
                 obstacles,
                 Stream.concat(remarks.stream(), further.stream()).toList(),
-                rewrites);
+                rewrites,
+                unread);
     }
 
     /** The same, with these changes before its own. */
     Reconciliation<T> after(List<T> first) {
         return new Reconciliation<>(
-                service, Stream.concat(first.stream(), changes.stream()).toList(), obstacles, remarks);
+                service,
+                Stream.concat(first.stream(), changes.stream()).toList(),
+                obstacles,
+                remarks,
+                List.of(),
+                unread);
     }
 
     /** The same with only what can be done now: the changes before the first {@link Wait}, or else that wait. */
     Reconciliation<T> due() {
         List<T> writes = changes.stream().takeWhile(it -> !(it instanceof Wait)).toList();
         return new Reconciliation<>(
-                service, writes.isEmpty() ? changes.stream().limit(1).toList() : writes, obstacles, remarks);
+                service,
+                writes.isEmpty() ? changes.stream().limit(1).toList() : writes,
+                obstacles,
+                remarks,
+                List.of(),
+                unread);
     }
 
     /** Out of service until these changes are made. */

@@ -13,9 +13,11 @@ import io.genericark.api.Preflight.Severity;
 import io.genericark.api.RecoveryKit;
 import io.genericark.api.Warmable;
 import io.genericark.aws.Change.Necessity;
+import io.genericark.aws.calls.GracePeriod;
 import io.genericark.aws.calls.Parallel;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.calls.PreflightFindings;
+import io.genericark.aws.calls.Scheduler;
 import io.genericark.aws.calls.WarmUpClients;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,11 +33,11 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code restore} and {@code recover}: observe, plan, (gate, apply) for each change, observe, until nothing is left
- *       to change. If a change is throttled or its reply is lost, the state is read again and the change retried while the
- *       action has time. One failed change does not stop the others. If the resource is in service in the end, what is missing
- *       only causes a warning; otherwise the exception lists it. {@code recover} first logs what it found.
+ *       to change. If a change is throttled or its reply is lost, the state is read again and the change retried. One failed
+ *       change does not stop the others. What the service needs has the time of the action, and the exception lists what is missing of it.
+ *       The rest has the {@link GracePeriod}, and then causes a warning. {@code recover} first logs what it found.
  *   <li>{@code quickCheck}: glance and plan. FAILED only if the kit says that the resource is {@linkplain ServiceState out of
- *       service}. In service, a missing change means DRIFTED, and an obstacle is a warning. A failed read is UNKNOWN.
+ *       service}. In service, a missing change or an unread part means DRIFTED, and an obstacle is a warning. A failed read is UNKNOWN.
  *       A check that contradicts a recent restore is DRIFTED, until a recover fails; see {@link RecentRestores}.
  *   <li>dry run: observe and plan.
  *   <li>{@code prepareMove}: observe and plan on the target, and discard the result.
@@ -53,8 +55,10 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     /** The longest time by which the preparation delays a move. */
     private static final Duration LONGEST_PREPARATION = Duration.ofSeconds(3);
 
+    final Scheduler scheduler;
+
     private final Pause pause;
-    private final RecentRestores recent = new RecentRestores(System::nanoTime);
+    private final RecentRestores recent;
 
     /** A kit that sleeps between attempts. */
     protected ReconcilingKit() {
@@ -63,7 +67,13 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     /** A kit that waits between attempts with {@code pause}. */
     protected ReconcilingKit(Pause pause) {
+        this(pause, Scheduler.SYSTEM);
+    }
+
+    ReconcilingKit(Pause pause, Scheduler scheduler) {
         this.pause = pause;
+        this.scheduler = scheduler;
+        this.recent = new RecentRestores(scheduler::nanos);
     }
 
     /** Reads everything that the plan needs. Changes nothing; bounded by the time left. */
@@ -74,6 +84,11 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
      * not the desired state, everything is read again.
      */
     protected S observeWritten(KitContext ctx) throws KitException {
+        return observe(ctx);
+    }
+
+    /** Reads everything for a {@code recover}, which may use what slow reads have found since an earlier action began them. */
+    protected S observeForRepair(KitContext ctx) throws KitException {
         return observe(ctx);
     }
 
@@ -147,7 +162,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
 
     @Override
     public final void restore(KitContext ctx) throws KitException {
-        var convergence = new Convergence<>(this, this::plan, ctx, pause);
+        var convergence = new Convergence<>(this, this::observe, this::plan, ctx, pause);
         if (ctx.ownership().lastOwner().isPresent()) {
             convergence.takeOver();
         } else {
@@ -159,7 +174,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     @Override
     public final void recover(KitContext ctx) throws KitException {
         try {
-            new Convergence<>(this, this::plan, ctx, pause).runAndShow();
+            new Convergence<>(this, this::observeForRepair, this::plan, ctx, pause).runAndShow();
         } catch (KitException e) {
             recent.remove(ctx);
             throw e;
@@ -170,7 +185,12 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
     /** Makes the changes of a {@code remove} until none is left; fails if one cannot be made. */
     protected final void release(KitContext ctx, Release<S, T> release) throws KitException {
         recent.remove(ctx);
-        new Convergence<>(this, (wanted, seen) -> Reconciliation.ofRemove(release.changes(wanted, seen)), ctx, pause)
+        new Convergence<>(
+                        this,
+                        this::observe,
+                        (wanted, seen) -> Reconciliation.ofRemove(release.changes(wanted, seen)),
+                        ctx,
+                        pause)
                 .run();
     }
 
@@ -179,7 +199,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
      * finds.
      */
     protected final List<Finding> examine(KitContext ctx, Trial<S> trial) throws KitException {
-        return examine(ctx, trial, Reconciliation::remarks);
+        return examine(ctx, trial, Reconciliation::notes);
     }
 
     /** The same without the remarks of the plan, for a trial that names each of them better. */
@@ -199,7 +219,9 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         }
         Reconciliation<T> plan = plan(ctx.parameters(), seen);
         List<Finding> findings = new ArrayList<>();
-        findings.add(new Finding(Severity.OK, "AWS state", "everything that a check needs was read", ""));
+        if (plan.unread().isEmpty()) {
+            findings.add(new Finding(Severity.OK, "AWS state", "everything that a check needs was read", ""));
+        }
         plan.obstacles().forEach(it -> findings.add(new Finding(Severity.ERROR, it.what(), it.why(), it.next())));
         remarks.apply(plan).forEach(it -> findings.add(new Finding(Severity.WARNING, ctx.tag(), it, "")));
         try {
@@ -281,7 +303,8 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         String warnings = Stream.of(why(plan, Necessity.WISHED), texts(plan.obstacles()), plan.remarks().stream())
                 .flatMap(reasons -> reasons)
                 .collect(Collectors.joining("; "));
-        String missing = Stream.concat(why(plan, Necessity.NEEDED), why(plan, Necessity.DEFERRABLE))
+        String missing = Stream.of(why(plan, Necessity.NEEDED), why(plan, Necessity.DEFERRABLE), plan.unread().stream())
+                .flatMap(reasons -> reasons)
                 .collect(Collectors.joining("; "));
         if (!missing.isEmpty()) {
             return Health.drifted(warnings.isEmpty() ? missing : missing + "; " + warnings);
@@ -309,7 +332,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         List<Step> steps = plan.changes().stream().map(Change::step).toList();
         return new Plan(
                 steps,
-                Stream.concat(texts(plan.obstacles()), plan.remarks().stream()).toList());
+                Stream.concat(texts(plan.obstacles()), plan.notes().stream()).toList());
     }
 
     private static Stream<String> texts(List<KitException> obstacles) {
@@ -326,7 +349,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         return plan(ctx.parameters(), read(ctx, ctx.timeLeft(), observer));
     }
 
-    static <S> S read(KitContext ctx, Duration limit, Observer<S> observer) throws KitException {
-        return Parallel.call(limit, "reading from AWS", () -> observer.at(ctx));
+    <R> R read(KitContext ctx, Duration limit, Observer<R> observer) throws KitException {
+        return Parallel.result(Parallel.one(scheduler, limit, () -> observer.at(ctx)), "reading from AWS");
     }
 }

@@ -3,7 +3,6 @@ package io.genericark.aws;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.Change.Necessity;
-import io.genericark.aws.calls.AwsErrors;
 import io.genericark.aws.calls.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +29,6 @@ final class TargetProgress {
     private final Set<String> written = new HashSet<>();
     private final Map<String, KitException> failed = new HashMap<>();
     private final Map<String, Integer> made = new HashMap<>();
-    private final Set<String> givenUp = new HashSet<>();
 
     /** No progress yet; {@code most} limits the writes to one target. */
     TargetProgress(int most) {
@@ -53,11 +51,6 @@ final class TargetProgress {
         }
     }
 
-    /** Stops further attempts for these. */
-    void giveUp(Collection<String> targets) {
-        givenUp.addAll(targets);
-    }
-
     boolean isWritten(String target) {
         return written.contains(target);
     }
@@ -77,20 +70,12 @@ final class TargetProgress {
         return !written.contains(target) && !isLeft(target);
     }
 
-    /** Whether a target is not retried: it was refused, reached its limit of attempts, or was given up. */
+    /** Whether a target is not retried: it was refused, or reached its limit of attempts. */
     boolean isLeft(String target) {
         return failure(target)
                 .filter(failure -> failure.kind() == Kind.DENIED
                         || failure.kind() == Kind.BROKEN
-                        || givenUp.contains(target)
                         || made.getOrDefault(target, 0) >= most)
-                .isPresent();
-    }
-
-    /** Whether a target failed for a reason other than throttling. */
-    boolean isInVain(String target) {
-        return failure(target)
-                .filter(failure -> !AwsErrors.isThrottled(failure))
                 .isPresent();
     }
 

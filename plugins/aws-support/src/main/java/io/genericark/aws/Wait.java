@@ -8,6 +8,6 @@ import io.genericark.api.KitException;
  */
 public interface Wait extends Change {
 
-    /** The failure of an action that runs out of time while it waits. */
+    /** The failure of an action that runs out of time while it waits; only a warning if the resource is in service without it. */
     KitException overdue();
 }

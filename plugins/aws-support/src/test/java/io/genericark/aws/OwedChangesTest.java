@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
+import io.genericark.api.Ownership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 class OwedChangesTest {
 
     private static final Duration ONE_CALL = Duration.ofMillis(500);
+    private static final Duration GRACE = Duration.ofSeconds(3);
     private static final int OFTEN = 1000;
 
     private final ContractContext ctx;
@@ -136,28 +139,61 @@ class OwedChangesTest {
     }
 
     @Test
-    @DisplayName("a failed pending change is retried for no longer than one call")
-    void givenUp() throws KitException {
+    void aFailedPendingChangeIsRetriedOnlyDuringTheGracePeriod() throws KitException {
         ctx.callsAtMost(ONE_CALL);
         often("b", ToyKit.refused(TRANSIENT));
         kit.where("a", "theirs").where("b", "far").restore(ctx);
-        assertThat(ctx.passed().stream().reduce(Duration.ZERO, Duration::plus)).isLessThanOrEqualTo(ONE_CALL);
+        assertThat(waited()).isLessThanOrEqualTo(GRACE);
         assertThat(kit.writes).contains("a").hasSizeGreaterThan(2);
         assertThat(ctx.warnings()).singleElement().asString().contains("b was not written: TRANSIENT");
     }
 
     @Test
-    @DisplayName("a throttled pending change is retried while there is time, and then becomes a warning")
-    void throttled() throws KitException {
+    void aThrottledPendingChangeIsLeftToTheRepair() throws KitException {
         ctx.callsAtMost(ONE_CALL);
-        for (int i = 0; i < 6; i++) {
-            kit.incident("b", ToyKit.throttled());
-        }
+        kit.incident("b", ToyKit.throttled()).incident("b", ToyKit.throttled());
         often("c", ToyKit.throttled());
         kit.where("a", "theirs").where("b", "far").where("c", "far").restore(ctx);
         assertThat(kit.world).containsEntry("b", "mine").containsEntry("c", "far");
-        assertThat(ctx.passed().stream().reduce(Duration.ZERO, Duration::plus)).isGreaterThan(ONE_CALL);
+        assertThat(waited()).isLessThanOrEqualTo(GRACE);
         assertThat(ctx.warnings()).singleElement().asString().contains("is throttled");
+    }
+
+    @Test
+    void oneThrottledTableOfAResourceInServiceDelaysNeitherARestoreNorTheCheckAfterARepair() throws KitException {
+        ctx.callsAtMost(ONE_CALL);
+        kit.servesInPart = true;
+        often("b", ToyKit.throttled());
+        kit.where("a", "theirs").where("b", "theirs").restore(ctx);
+        assertThat(waited()).isLessThanOrEqualTo(GRACE);
+
+        ctx.passed().clear();
+        kit.recover(ctx);
+        assertThat(waited()).isLessThanOrEqualTo(GRACE);
+    }
+
+    @Test
+    void throttledRewritesDoNotHoldUpARestart() throws KitException {
+        ctx.callsAtMost(ONE_CALL)
+                .owned(new Ownership(
+                        Optional.of("node-a"), Optional.of("node-a"), Optional.empty(), Ownership.Cause.START));
+        kit.rewrites.add(put("a"));
+        often("a", ToyKit.throttled());
+        kit.where("a", "mine").restore(ctx);
+        assertThat(waited()).isLessThanOrEqualTo(GRACE);
+        assertThat(ctx.warnings()).singleElement().asString().contains("is throttled");
+    }
+
+    @Test
+    void aResourceInServiceLeavesHalfOfAShortTimeoutUnused() throws KitException {
+        ctx.callsAtMost(ONE_CALL).within(Duration.ofSeconds(2));
+        often("b", ToyKit.throttled());
+        kit.where("a", "theirs").where("b", "far").restore(ctx);
+        assertThat(ctx.timeLeft()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+    }
+
+    private Duration waited() {
+        return ctx.passed().stream().reduce(Duration.ZERO, Duration::plus);
     }
 
     @Test

@@ -65,6 +65,7 @@ public final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put
     /** What looks after writing show, as long as there is something here. */
     final Deque<Map<String, String>> stale = new ArrayDeque<>();
 
+    final List<Put> rewrites = new ArrayList<>();
     final List<String> remarks = new ArrayList<>();
     final List<KitException> obstacles = new ArrayList<>();
     private final Map<String, Deque<Incident>> incidents = new ConcurrentHashMap<>();
@@ -138,7 +139,7 @@ public final class ToyKit extends ReconcilingKit<Map<String, String>, ToyKit.Put
                 .filter(entry -> !entry.getValue().equals("mine"))
                 .map(entry -> new Put(entry.getKey(), entry.getValue(), after.getOrDefault(entry.getKey(), List.of())))
                 .toList();
-        return new Reconciliation<>(service(seen, puts), puts, obstacles, remarks);
+        return new Reconciliation<>(service(seen, puts), puts, obstacles, remarks).withRewrites(rewrites);
     }
 
     private ServiceState service(Map<String, String> seen, List<Put> puts) {

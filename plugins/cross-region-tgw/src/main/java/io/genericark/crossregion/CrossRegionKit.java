@@ -236,7 +236,12 @@ public final class CrossRegionKit extends Ec2Kit<Observation, VipChange>
 
     @Override
     protected Observation survey(KitContext ctx) throws KitException {
-        return read(ctx, Purpose.CHECK);
+        return read(ctx, Purpose.SURVEY);
+    }
+
+    @Override
+    protected Observation observeForRepair(KitContext ctx) throws KitException {
+        return read(ctx, Purpose.REPAIR);
     }
 
     private Observation read(KitContext ctx, Purpose purpose) throws KitException {

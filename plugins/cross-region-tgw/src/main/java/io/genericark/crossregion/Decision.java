@@ -21,11 +21,13 @@ import io.genericark.aws.vip.topology.Target;
 import io.genericark.aws.vip.topology.TgwTable;
 import io.genericark.aws.vip.topology.Topology;
 import io.genericark.aws.vip.topology.TopologyIndex;
+import io.genericark.aws.vip.topology.UnreadPlace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -81,7 +83,8 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
             case ATTACHED ->
                 of(wanted, seen, own)
                         .reconciliation(service(wanted, own, seen.topology()))
-                        .with(unread(seen))
+                        .withUnread(unread(seen, why -> why == Kind.TRANSIENT))
+                        .with(unread(seen, why -> why != Kind.TRANSIENT))
                         .with(lost(wanted, seen));
             case DETACHED ->
                 Reconciliation.impossible(
@@ -101,18 +104,20 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
         return arrives ? ServiceState.IN_SERVICE : ServiceState.OUT_OF_SERVICE;
     }
 
-    /** What could not be read, with the advice of the refusal if there was one. */
-    private static List<String> unread(Observation seen) {
-        return seen.topology().unread().stream()
-                .map(place -> Plan.unread(
-                                place,
-                                seen.topology(),
-                                Optional.ofNullable(seen.failures().get(place))
-                                        .filter(why -> why.kind() != Kind.TRANSIENT)
-                                        .map(KitException::next)
-                                        .orElse("nothing; its tables are read again when it responds"))
-                        .toString())
-                .toList();
+    /** What could not be read for such a reason, and whom that may affect; with the advice of the refusal if there was one. */
+    private static List<String> unread(Observation seen, Predicate<Kind> reason) {
+        List<String> lines = new ArrayList<>();
+        for (UnreadPlace place : seen.topology().unread()) {
+            KitException why = Objects.requireNonNull(seen.failures().get(place));
+            if (reason.test(why.kind())) {
+                String next = why.kind() == Kind.TRANSIENT
+                        ? "nothing; it is read again, and its routes are repaired"
+                        : why.next();
+                lines.add(Plan.unread(UnreadClients.named(place, seen.topology()), seen.topology(), next)
+                        .toString());
+            }
+        }
+        return lines;
     }
 
     /** The tables from which somebody else has deleted a route of a VIP. With create-missing they are simply written again. */
@@ -171,7 +176,7 @@ record Decision(PlanRequest request, Plan plan, List<VipChange> withheld, Topolo
         if (!withheld.isEmpty()) {
             remarks.add(withheldRemark());
         }
-        return new Reconciliation<>(service, plan.changes(), obstacles, remarks, rewrites());
+        return new Reconciliation<>(service, plan.changes(), obstacles, remarks).withRewrites(rewrites());
     }
 
     private static KitException obstacle(Kind kind, Preflight.Finding finding) {

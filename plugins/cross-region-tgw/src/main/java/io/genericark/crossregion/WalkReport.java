@@ -87,7 +87,10 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
         List<Preflight.Finding> all = new ArrayList<>(faults((_, _) -> true, here, tag));
         topology.unread()
                 .forEach(unread -> all.add(new Preflight.Finding(
-                        Preflight.Severity.UNKNOWN, "the paths through " + unread, unread.reason(), "")));
+                        Preflight.Severity.UNKNOWN,
+                        "the paths through " + unread,
+                        UnreadClients.named(unread, topology).reason(),
+                        "")));
         return all;
     }
 

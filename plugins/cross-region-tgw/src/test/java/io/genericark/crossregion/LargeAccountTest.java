@@ -212,6 +212,34 @@ final class LargeAccountTest extends KitOnSampleNet {
     }
 
     @Test
+    void aStaticRouteIsMovedAlthoughAnotherListOfItsTableCannotBeRead() throws KitException {
+        ec2.createTransitGatewayPrefixListReference(
+                r -> r.transitGatewayRouteTableId(a.transitTable().id().value())
+                        .prefixListId(prefixList("192.0.2.0/24"))
+                        .transitGatewayAttachmentId(clients.attachment().value()));
+
+        assertThat(takeOverWithoutEntries().ctx().warnings()).isEmpty();
+        assertThat(reachingB()).containsExactly(a, b, clients);
+    }
+
+    @Test
+    void anUnreadableListThatIsDroppedMayIsolateTheNodeSoItsTableStays() throws KitException {
+        ec2.createTransitGatewayPrefixListReference(
+                r -> r.transitGatewayRouteTableId(a.transitTable().id().value())
+                        .prefixListId(prefixList("10.11.1.0/24"))
+                        .blackhole(true));
+
+        assertWarned(takeOverWithoutEntries(), "Next: allow ec2:" + ENTRIES);
+        assertThat(reachingB()).containsExactly(b);
+    }
+
+    private Run takeOverWithoutEntries() throws KitException {
+        var terse = aws.answering(Variant.TRANSIT_ROUTE_OMITS_LIST_ENTRY);
+        terse.faults().add(Fault.on(Fault.ANY, ENTRIES).denied());
+        return takeOver("endpoint=" + terse.endpoint());
+    }
+
+    @Test
     void aGatewaysReferenceToAPrefixListIsMoved() throws KitException {
         referToAList();
 

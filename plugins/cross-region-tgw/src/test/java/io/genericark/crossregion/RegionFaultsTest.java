@@ -58,9 +58,11 @@ final class RegionFaultsTest extends KitOnSampleNet {
         assertWarned(run, net.a.region().name(), "could not be read");
         assertThat(run.kit().quickCheck(run.ctx()))
                 .isInstanceOfSatisfying(
-                        Health.Healthy.class,
-                        healthy -> assertThat(healthy.warning().orElse(""))
-                                .contains(net.a.region().name() + " 123456789012 could not be read"));
+                        Health.Drifted.class,
+                        drifted -> assertThat(drifted.reason())
+                                .contains(
+                                        net.a.region().name() + " 123456789012 could not be read",
+                                        "clients there (10.10.0.0/16) may not reach this node"));
         heal();
         aws.forgetCalls();
         assertThat(run.kit().quickCheck(run.ctx()))
@@ -101,27 +103,6 @@ final class RegionFaultsTest extends KitOnSampleNet {
         assertThat(aws.sim().log().calls("ReplaceRoute"))
                 .extracting(Call::region)
                 .doesNotContain(net.c.region().name());
-    }
-
-    @Test
-    @DisplayName(
-            "a silent region is asked once for a restore with retries and the check that confirms it, and again by the next check")
-    void silentRegionIsAskedOnce() throws KitException {
-        String silent = net.a.region().name();
-        aws.sim().faults().regionHangs(silent);
-        aws.sim().faults().add(Fault.on(net.b.region().name(), "ReplaceRoute").hang());
-        Run run = on(net.b);
-        run.ctx().callsAtMost(Duration.ofSeconds(5));
-
-        CompletableFuture<@Nullable KitException> move = CompletableFuture.supplyAsync(() -> failedRestore(run));
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> !aws.sim().log().calls("ReplaceRoute").isEmpty());
-        heal(); // fails the write, and from now on the region would answer
-
-        assertThat(move.join()).isNull();
-        assertWarned(run, silent, "could not be read");
-        assertThat(run.kit().quickCheck(run.ctx())).isInstanceOf(Health.Healthy.class);
-        assertThat(run.kit().quickCheck(run.ctx())).isInstanceOf(Health.Drifted.class);
     }
 
     @Test
@@ -416,17 +397,19 @@ final class RegionFaultsTest extends KitOnSampleNet {
 
     @Test
     @Tag("long")
-    void aRegionThatIsTooSlowForATakeoverFollowsAfterACheck() throws KitException {
+    void aRegionThatIsTooSlowForAnyActionFollowsAfterSomeRepairs() throws KitException {
         aws.sim()
                 .faults()
-                .add(Fault.on(net.c.region().name(), "DescribeTransitGateways").latency(Duration.ofMillis(1500)));
+                .add(Fault.on(net.c.region().name(), "DescribeTransitGateways").latency(Duration.ofMillis(4500)));
         Run run = on(net.b, "call-timeout=1s");
         run.restore();
         assertWarned(run, net.c.region().name(), "could not be read");
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> run.kit().quickCheck(run.ctx()) instanceof Health.Drifted);
-        run.kit().recover(run.ctx());
-
-        assertThat(net.targets(VIP)).isEqualTo(net.allTo(net.b));
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            if (run.kit().quickCheck(run.ctx()) instanceof Health.Drifted) {
+                run.kit().recover(run.ctx());
+            }
+            assertThat(net.targets(VIP)).isEqualTo(net.allTo(net.b));
+        });
     }
 }

@@ -27,7 +27,7 @@ sealed interface AddressChange extends Change {
         }
     }
 
-    /** AWS moves an address asynchronously. The move is complete when the instance metadata lists it. */
+    /** AWS moves an address asynchronously. The instance metadata confirms the move, but may lag, so the service does not depend on it. */
     record Arrival(String region, IpAddress ip, EniId at) implements AddressChange, Wait {
         @Override
         public Step step() {

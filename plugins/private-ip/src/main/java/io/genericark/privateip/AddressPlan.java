@@ -48,7 +48,10 @@ final class AddressPlan {
                         arrival));
             case Location.Here _ ->
                 switch (observed.metadata()) {
-                    case Metadata.Addresses it -> it.listed().contains(ip) ? inService() : pending(List.of(arrival));
+                    case Metadata.Addresses it ->
+                        it.listed().contains(ip)
+                                ? inService()
+                                : new Reconciliation<>(ServiceState.IN_SERVICE, List.of(arrival), List.of(), List.of());
                     case Metadata.Unreadable it -> inService("the move of " + ip + " is not confirmed: " + it.why());
                     case Metadata.Skipped _ -> inService();
                 };

@@ -8,6 +8,7 @@ import io.genericark.awssim.world.AwsWorld;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.core.NodeId;
 import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,6 +130,16 @@ public final class AwsPlace implements AutoCloseable {
     /** Each call is throttled with this probability. */
     public void throttle(double probability) {
         sim.faults().add(Fault.on(Fault.ANY, Fault.ANY).throttle().withProbability(probability));
+    }
+
+    /** A region throttles every change of a route. */
+    public void throttleWrites(String region) {
+        sim.faults().add(Fault.on(region, "Replace*").throttle());
+    }
+
+    /** Every call to a region's API takes this long. */
+    public void slowDown(String region, Duration call) {
+        sim.faults().add(Fault.on(region, Fault.ANY).latency(call));
     }
 
     /** Whoever calls a region's API finds its connection closed. */

@@ -41,6 +41,15 @@ final class Everywhere {
         requireAstray(cluster, owner, missing);
     }
 
+    /** The same, once the others have followed: on a busy machine, that may take a repair. */
+    static void awaitMissingOnlyIn(DemoCluster cluster, String region, NodeId owner) {
+        var regions = cluster.aws().regions();
+        Waiting.until(
+                "all route tables outside " + region + " lead to " + owner,
+                () -> regions.astray(owner).equals(regions.astray(region, owner)));
+        requireMissingOnlyIn(cluster, region, owner);
+    }
+
     private static void requireAstray(DemoCluster cluster, NodeId owner, List<String> expected) {
         var astray = cluster.aws().regions().astray(owner);
         if (!astray.equals(expected)) {

@@ -44,6 +44,7 @@ public final class Scenarios {
             new CrossRegion(),
             new CentralInspection(),
             new RegionDown(),
+            new RegionIll(),
             new OwnerDiesMidway(),
             new TerminateOwner());
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
@@ -21,6 +22,7 @@ import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.StandardRetryStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
@@ -69,6 +71,8 @@ public final class AwsClients implements AutoCloseable {
     private final SdkHttpClient http;
     private final ScheduledExecutorService timeouts;
     private final ClockWatch clock;
+    private final Scheduler scheduler;
+    private final UnaryOperator<StandardRetryStrategy.Builder> backoff;
 
     /** Clients with the SDK's default credentials chain: environment, profile, instance profile. */
     public AwsClients() {
@@ -81,17 +85,41 @@ public final class AwsClients implements AutoCloseable {
     }
 
     AwsClients(AwsCredentialsProvider credentials, SdkHttpClient http, InstantSource clock) {
+        this(
+                credentials,
+                http,
+                clock,
+                Scheduler.SYSTEM,
+                Executors.newScheduledThreadPool(
+                        1, Thread.ofPlatform().daemon().name("aws-timeouts-", 0).factory()),
+                UnaryOperator.identity());
+    }
+
+    /** For simulated time: {@code timeouts} and {@code backoff} replace the waits inside the SDK. */
+    AwsClients(
+            AwsCredentialsProvider credentials,
+            SdkHttpClient http,
+            InstantSource clock,
+            Scheduler scheduler,
+            ScheduledExecutorService timeouts,
+            UnaryOperator<StandardRetryStrategy.Builder> backoff) {
         this.credentials = credentials;
         this.http = http;
         this.clock = new ClockWatch(clock);
-        this.timeouts = Executors.newScheduledThreadPool(
-                1, Thread.ofPlatform().daemon().name("aws-timeouts-", 0).factory());
+        this.scheduler = scheduler;
+        this.timeouts = timeouts;
+        this.backoff = backoff;
+    }
+
+    /** Runs and times the calls of these clients. */
+    public Scheduler scheduler() {
+        return scheduler;
     }
 
     /** The client for calls that change nothing. */
     public <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C extends SdkAutoCloseable> C reader(
             Class<C> service, Supplier<B> builder, Place place) {
-        RetryStrategy retries = AwsRetryStrategy.standardRetryStrategy().toBuilder()
+        RetryStrategy retries = backoff.apply(AwsRetryStrategy.standardRetryStrategy().toBuilder())
                 .maxAttempts(READ_ATTEMPTS)
                 .build();
         return client(new Key(service, place, Use.READ), service, builder, retries);

@@ -6,8 +6,6 @@ import io.genericark.api.KitException.Kind;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,16 +28,21 @@ public final class CallBounds {
 
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
-    private static final Duration FIRST_READ = Duration.ofSeconds(3);
-
     private final Supplier<Duration> timeLeft;
     private final Duration attempt;
+    private final Scheduler scheduler;
     private final AtomicReference<Duration> readAttempt;
 
     private CallBounds(Supplier<Duration> timeLeft, Duration attempt) {
+        this(timeLeft, attempt, Scheduler.SYSTEM, new AtomicReference<>(GracePeriod.of(attempt)));
+    }
+
+    private CallBounds(
+            Supplier<Duration> timeLeft, Duration attempt, Scheduler scheduler, AtomicReference<Duration> readAttempt) {
         this.timeLeft = timeLeft;
         this.attempt = attempt;
-        this.readAttempt = new AtomicReference<>(Collections.max(List.of(attempt, FIRST_READ)));
+        this.scheduler = scheduler;
+        this.readAttempt = readAttempt;
     }
 
     /** The parameter {@code call-timeout}, for a kit's descriptor. */
@@ -86,7 +89,21 @@ public final class CallBounds {
 
     /** The same for calls that must leave this much of the action's time. */
     public CallBounds leaving(Duration reserve) {
-        return new CallBounds(() -> timeLeft.get().minus(reserve), attempt);
+        return until(() -> timeLeft.get().minus(reserve));
+    }
+
+    /** The same with another time left, for reads that may outlast the action. */
+    public CallBounds until(Supplier<Duration> left) {
+        return new CallBounds(left, attempt, scheduler, new AtomicReference<>(GracePeriod.of(attempt)));
+    }
+
+    CallBounds on(Scheduler other) {
+        return new CallBounds(timeLeft, attempt, other, readAttempt);
+    }
+
+    /** Runs and times the calls. */
+    public Scheduler scheduler() {
+        return scheduler;
     }
 
     /** The timeout of one write. */
@@ -120,9 +137,8 @@ public final class CallBounds {
      * The SDK times a call out by interrupting its thread, and then clears the interrupt. On the caller's thread that would erase a
      * cancellation of the same moment, and the read would be repeated for the rest of the action.
      */
-    private static <R> R onItsOwnThread(Supplier<R> read) {
-        try (ExecutorService thread = Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name("aws-read").factory())) {
+    private <R> R onItsOwnThread(Supplier<R> read) {
+        try (ExecutorService thread = Executors.newThreadPerTaskExecutor(scheduler)) {
             try {
                 return thread.submit(read::get).get();
             } finally {

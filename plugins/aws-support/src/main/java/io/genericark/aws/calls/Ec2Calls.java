@@ -27,7 +27,12 @@ public record Ec2Calls(String region, Ec2Client reader, Ec2Client writer, CallBo
                 place.region(),
                 clients.reader(Ec2Client.class, Ec2Client::builder, place),
                 clients.writer(Ec2Client.class, Ec2Client::builder, place),
-                bounds);
+                bounds.on(clients.scheduler()));
+    }
+
+    /** The same with other bounds. */
+    public Ec2Calls with(CallBounds other) {
+        return new Ec2Calls(region, reader, writer, other);
     }
 
     /** Makes a call that changes nothing; see {@link AwsCall}. */

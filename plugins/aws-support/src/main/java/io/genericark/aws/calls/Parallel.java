@@ -10,6 +10,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,26 @@ public final class Parallel {
     /** Runs one part; fails TRANSIENT if time runs out or the action is cancelled. */
     public static <R extends @Nullable Object> R call(Duration timeLeft, String name, Callable<R> piece)
             throws KitException {
-        return result(all(timeLeft, List.of(piece)).getFirst(), name);
+        return result(one(Scheduler.SYSTEM, timeLeft, piece), name);
+    }
+
+    /** Runs one part, and returns when it has finished, failed or been cancelled; see {@link #all}. */
+    public static <R extends @Nullable Object> Future<R> one(Scheduler scheduler, Duration timeLeft, Callable<R> piece)
+            throws KitException {
+        try (ExecutorService thread = Executors.newThreadPerTaskExecutor(scheduler)) {
+            FutureTask<R> end = new FutureTask<>(piece);
+            try {
+                if (timeLeft.isPositive()) {
+                    thread.execute(end);
+                }
+                scheduler.await(end, scheduler.after(timeLeft));
+            } catch (InterruptedException e) {
+                throw cancelled("the action did not finish", e);
+            } finally {
+                end.cancel(true);
+            }
+            return end;
+        }
     }
 
     /**

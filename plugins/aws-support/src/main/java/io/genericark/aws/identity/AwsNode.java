@@ -9,6 +9,7 @@ import io.genericark.aws.calls.Ec2Calls;
 import io.genericark.aws.calls.KeyAccess;
 import io.genericark.aws.calls.PolicySimulation;
 import io.genericark.aws.calls.Role;
+import io.genericark.aws.calls.Scheduler;
 import io.genericark.aws.identity.NodeSettings.InterfaceName;
 import io.genericark.aws.network.EniId;
 import io.genericark.aws.network.IpAddress;
@@ -57,6 +58,11 @@ public final class AwsNode {
         if (!InstanceMetadata.isDisabled(environment)) {
             var _ = metadata.identity(InstanceMetadata.endpoint(Optional.empty(), environment));
         }
+    }
+
+    /** Runs and times this node's calls. */
+    public Scheduler scheduler() {
+        return clients.scheduler();
     }
 
     /** The region of a resource on this node. */

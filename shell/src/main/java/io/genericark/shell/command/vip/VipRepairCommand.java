@@ -23,11 +23,13 @@ import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
 import io.genericark.shell.render.StatusText;
+import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.ProblemRow;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -43,14 +45,25 @@ import picocli.CommandLine.Parameters;
             "Names what is left for you to fix. Exit code 3 if something is."
         })
 final class VipRepairCommand extends Subcommand implements Callable<Integer> {
-    /** A node ignores the request while it checks the resource. */
+    /** In a row without progress. A node ignores the request while it checks the resource, and one recover writes only for some seconds. */
     private static final int ATTEMPTS = 4;
 
     private static final long ASK_EVERY_MILLIS = 250;
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
-    /** @param remaining what is still wrong */
-    private record Repair(Tag tag, NodeId owner, int changes, List<String> plan, List<Diagnostic> remaining) {}
+    /**
+     * The result.
+     *
+     * @param remaining what is still wrong
+     * @param unchecked what could not be read, and so may be wrong
+     */
+    private record Repair(
+            Tag tag,
+            NodeId owner,
+            int changes,
+            List<String> plan,
+            List<Diagnostic> remaining,
+            List<Diagnostic> unchecked) {}
 
     @Parameters(paramLabel = "TAG", completionCandidates = TagNames.class)
     private Tag tag = Placeholders.TAG;
@@ -65,17 +78,32 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
         var rehearsals = new NodeRehearsals(ark(), LONGEST);
         var before = observe(rehearsals, owner);
         if (plan) {
-            print(snapshot, new Repair(tag, owner, before.changes(), before.plan(), problems(before)));
-            return (before.changes() == 0 ? Exit.OK : Exit.HAS_CHANGES).code();
+            print(
+                    snapshot,
+                    new Repair(tag, owner, before.changes(), before.plan(), problems(before), before.unchecked()));
+            if (before.changes() > 0) {
+                return Exit.HAS_CHANGES.code();
+            }
+            return (before.unchecked().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
         }
         var after = before;
-        for (var attempt = 0; after.changes() > 0; attempt++) {
+        if (before.changes() == 0
+                && !before.unchecked().isEmpty()
+                && refusal(snapshot, owner).isEmpty()) {
+            recover(owner); // it may know more, from reads that took longer than a rehearsal waits
+            after = observe(rehearsals, owner);
+        }
+        var fewest = after.changes();
+        var attempt = 0;
+        while (after.changes() > 0) {
             requireRepairable(snapshot(), owner, attempt);
             recover(owner);
             after = observe(rehearsals, owner);
+            attempt = after.changes() < fewest ? 0 : attempt + 1;
+            fewest = Math.min(fewest, after.changes());
         }
-        print(snapshot, new Repair(tag, owner, before.changes(), before.plan(), problems(after)));
-        return (problems(after).isEmpty() ? Exit.OK : Exit.DEGRADED).code();
+        print(snapshot, new Repair(tag, owner, before.changes(), before.plan(), problems(after), after.unchecked()));
+        return (problems(after).isEmpty() && after.unchecked().isEmpty() ? Exit.OK : Exit.DEGRADED).code();
     }
 
     /** Also those of the baseline, which this very rehearsal may have set. */
@@ -114,20 +142,31 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
     }
 
     private void requireRepairable(ClusterSnapshot snapshot, NodeId owner, int attempt) {
-        var resource = Lookup.resource(snapshot, tag);
-        if (resource.monitoring() != Monitoring.ON
-                || Lookup.node(snapshot, owner).mode() == NodeMode.MAINTENANCE) {
-            throw Exit.REFUSED.failure(
-                    "{} or {} is in maintenance, so nothing is repaired. Next: end the maintenance", tag, owner);
-        }
-        if (resource.policy().localRecovery() != LocalRecovery.ON) {
-            throw Exit.REFUSED.failure(
-                    "the policy of {} forbids repairs. Next: ark resource set {} --policy local-recovery=on", tag, tag);
+        var refusal = refusal(snapshot, owner);
+        if (refusal.isPresent()) {
+            throw refusal.get();
         }
         if (attempt == ATTEMPTS) {
             throw Exit.FAILED.failure(
                     "{} could not write all routes of {}. Next: ark logs --node {} --tag {}", owner, tag, owner, tag);
         }
+    }
+
+    /** Why the owner would ignore the request. */
+    private Optional<CommandFailure> refusal(ClusterSnapshot snapshot, NodeId owner) {
+        var resource = Lookup.resource(snapshot, tag);
+        if (resource.monitoring() != Monitoring.ON
+                || Lookup.node(snapshot, owner).mode() == NodeMode.MAINTENANCE) {
+            return Optional.of(Exit.REFUSED.failure(
+                    "{} or {} is in maintenance, so nothing is repaired. Next: end the maintenance", tag, owner));
+        }
+        if (resource.policy().localRecovery() != LocalRecovery.ON) {
+            return Optional.of(Exit.REFUSED.failure(
+                    "the policy of {} forbids repairs. Next: ark resource set {} --policy local-recovery=on",
+                    tag,
+                    tag));
+        }
+        return Optional.empty();
     }
 
     /** Returns when the owner runs no action of the resource. Each has a timeout. */
@@ -148,8 +187,11 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
     }
 
     private String text(Repair repair) {
-        var heading = repair.changes() == 0
+        var nothing = repair.unchecked().isEmpty()
                 ? Message.of("{} on {}: no route has to change", tag, repair.owner())
+                : Message.of("{} on {}: some routes may be wrong", tag, repair.owner());
+        var heading = repair.changes() == 0
+                ? nothing
                 : Message.of(
                         plan ? "{} on {}: changes to make: {}" : "{} on {}: changes made: {}",
                         tag,
@@ -159,6 +201,14 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
         repair.plan().forEach(line -> text.append("  ").append(line).append('\n'));
         repair.remaining()
                 .forEach(problem -> text.append(StatusText.problem(ProblemRow.of(tag.value(), problem), page())));
+        repair.unchecked()
+                .forEach(part -> text.append(say(Message.of(
+                                "{} could not be checked: {}", part.title(), Message.unstructured(part.why()))))
+                        .append('\n'));
+        if (!repair.unchecked().isEmpty()) {
+            text.append(say(Message.of("Next: ark status, which shows whether the repair goes on")))
+                    .append('\n');
+        }
         return text.toString();
     }
 }

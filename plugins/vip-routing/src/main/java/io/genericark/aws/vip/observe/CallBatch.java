@@ -3,18 +3,16 @@ package io.genericark.aws.vip.observe;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.calls.Parallel;
+import io.genericark.aws.calls.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** Independent calls to one place, made concurrently in one round trip. For one thread. */
@@ -42,12 +40,18 @@ final class CallBatch {
         private Reply(String name, Need need, Callable<R> call) {
             this.name = name;
             this.need = need;
-            task = new FutureTask<>(() -> {
-                long begun = System.nanoTime();
-                R result = call.call();
-                time = Duration.ofNanos(System.nanoTime() - begun);
-                return result;
-            });
+            task = new FutureTask<>(call);
+        }
+
+        private void run(Scheduler scheduler) {
+            long begun = scheduler.nanos();
+            task.run();
+            time = scheduler.since(begun);
+        }
+
+        /** How long the answer took; only when the threads of the round trip have ended. */
+        private Duration time() {
+            return task.state() == Future.State.SUCCESS ? time : Duration.ZERO;
         }
 
         /** Empty before the round trip, and after a failure. */
@@ -63,21 +67,13 @@ final class CallBatch {
             return task.isCancelled();
         }
 
-        private void await(long since, Duration atMost) throws InterruptedException {
-            try {
-                var _ = task.get(Math.max(0, since + atMost.toNanos() - System.nanoTime()), TimeUnit.NANOSECONDS);
-            } catch (ExecutionException e) {
+        private void await(Scheduler scheduler, long deadline, Duration atMost) throws InterruptedException {
+            scheduler.await(task, deadline);
+            if (task.cancel(true)) {
+                failure = Optional.of(new KitException(
+                        Kind.TRANSIENT, name + " were not read", "no answer within " + atMost.toMillis() + " ms", ""));
+            } else if (task.state() == Future.State.FAILED) {
                 failure = Optional.of(Parallel.failure(task, name));
-            } catch (TimeoutException e) {
-                if (task.cancel(true)) {
-                    failure = Optional.of(new KitException(
-                            Kind.TRANSIENT,
-                            name + " were not read",
-                            "no answer within " + atMost.toMillis() + " ms",
-                            ""));
-                } else {
-                    await(System.nanoTime(), atMost);
-                }
             }
         }
     }
@@ -118,16 +114,15 @@ final class CallBatch {
      * @return the time of the slowest call that was answered
      * @throws KitException of the first required call that failed; TRANSIENT if it did not finish in time
      */
-    Duration make(Duration limit, Duration grace) throws KitException {
+    Duration make(Scheduler scheduler, Duration limit, Duration grace) throws KitException {
         List<Reply<?>> required = of(Need.REQUIRED);
-        try (ExecutorService threads = Executors.newFixedThreadPool(
-                WIDTH, Thread.ofVirtual().name("aws-", 0).factory())) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(WIDTH, scheduler)) {
             try {
                 Stream.concat(required.stream(), of(Need.OPTIONAL).stream())
-                        .forEach(reply -> threads.execute(reply.task));
-                await(required, limit);
+                        .forEach(reply -> threads.execute(() -> reply.run(scheduler)));
+                await(scheduler, required, limit);
                 if (required.stream().noneMatch(Reply::isSilent)) {
-                    await(of(Need.OPTIONAL), grace);
+                    await(scheduler, of(Need.OPTIONAL), grace);
                 }
             } catch (InterruptedException e) {
                 throw Parallel.cancelled("reading from AWS did not finish", e);
@@ -140,20 +135,18 @@ final class CallBatch {
                 throw reply.failure.get();
             }
         }
-        return replies.stream()
-                .map(reply -> reply.time)
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
+        return replies.stream().map(Reply::time).max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
     private List<Reply<?>> of(Need need) {
         return replies.stream().filter(reply -> reply.need == need).toList();
     }
 
-    private static void await(List<Reply<?>> replies, Duration atMost) throws InterruptedException {
-        long since = System.nanoTime();
+    private static void await(Scheduler scheduler, List<Reply<?>> replies, Duration atMost)
+            throws InterruptedException {
+        long deadline = scheduler.after(atMost);
         for (Reply<?> reply : replies) {
-            reply.await(since, atMost);
+            reply.await(scheduler, deadline, atMost);
         }
     }
 }

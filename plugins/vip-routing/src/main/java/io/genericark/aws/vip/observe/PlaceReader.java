@@ -21,23 +21,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads what the VIPs can pass in one place: all of it, or only what writes may have changed since an earlier read. Blocks. The VPCs of this node's
- * own place have the time of the action; whatever else is slow is given up, so that it holds up no other route. Used once, by one thread.
+ * Reads what the VIPs can pass in one place: all of it, or only what writes may have changed since an earlier read. Blocks. The calls without
+ * which the place is unread have all of the time. Any other call that is slow is given up, so that it holds up no other route. Used once, by one thread.
  */
 final class PlaceReader {
-
-    /** How long a round trip may take at least, unless clients wait and it is the first to another region, which may be down. */
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final ObservationRequest request;
     private final RegionAccess where;
     private final Ec2Reads ec2;
     private final Purpose purpose;
-    private final Duration timeLeft;
+    private final Supplier<Duration> timeLeft;
+    private final Duration patience;
+    private final Runnable answered;
     private final RouteDetails details;
     private final Vpcs vpcs;
     private final Interfaces interfaces;
@@ -47,12 +47,8 @@ final class PlaceReader {
     /** The result of reading one place. */
     sealed interface Result {}
 
-    /**
-     * It could not be read.
-     *
-     * @param silent whether finding that out took most of the time of a call
-     */
-    record Failed(KitException why, boolean silent) implements Result {}
+    /** It could not be read. */
+    record Failed(KitException why) implements Result {}
 
     /**
      * It was read.
@@ -73,6 +69,11 @@ final class PlaceReader {
             List<KitException> gaps,
             Duration slowest)
             implements Result {
+
+        /** Whether another read would find no more. */
+        boolean isComplete() {
+            return gaps.stream().noneMatch(gap -> gap.kind() == KitException.Kind.TRANSIENT);
+        }
 
         private Set<String> allTgwTables() {
             return tgwTables.stream().map(table -> table.id().value()).collect(Collectors.toSet());
@@ -102,11 +103,26 @@ final class PlaceReader {
         }
     }
 
-    PlaceReader(ObservationRequest request, RegionAccess where, Ec2Calls calls, Purpose purpose, Duration timeLeft) {
+    /**
+     * Prepares one read.
+     *
+     * @param patience how long the calls that can be given up may take at least
+     * @param answered runs after each round trip
+     */
+    PlaceReader(
+            ObservationRequest request,
+            RegionAccess where,
+            Ec2Calls calls,
+            Purpose purpose,
+            Supplier<Duration> timeLeft,
+            Duration patience,
+            Runnable answered) {
         this.request = request;
         this.where = where;
         this.purpose = purpose;
         this.timeLeft = timeLeft;
+        this.patience = patience;
+        this.answered = answered;
         ec2 = new Ec2Reads(calls);
         details = new RouteDetails(ec2, request.vips());
         vpcs = new Vpcs(where, ec2);
@@ -232,16 +248,11 @@ final class PlaceReader {
         if (batch.isEmpty()) {
             return false;
         }
-        boolean hurried = purpose == Purpose.TAKEOVER && !where.region().equals(request.home()) && slowest.isZero();
-        Duration patience = Collections.max(List.of(
-                ec2.ec2().bounds().attempt(),
-                hurried ? Duration.ZERO : PATIENCE,
-                slowestBefore.multipliedBy(2),
-                slowest.multipliedBy(2)));
-        if (isOwn() && purpose == Purpose.CHECK) {
-            patience = Collections.max(List.of(patience, timeLeft.dividedBy(3))); // to learn how slow the gateways are
-        }
-        slowest = Collections.max(List.of(slowest, batch.make(isOwn() ? timeLeft : patience, patience)));
+        Duration left = timeLeft.get();
+        Duration wanted = Collections.max(List.of(patience, slowestBefore.multipliedBy(2), slowest.multipliedBy(2)));
+        Duration grace = Collections.min(List.of(wanted, left.dividedBy(2)));
+        slowest = Collections.max(List.of(slowest, batch.make(ec2.ec2().bounds().scheduler(), left, grace)));
+        answered.run();
         return true;
     }
 

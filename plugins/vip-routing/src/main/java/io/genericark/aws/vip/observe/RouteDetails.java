@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.SearchTransitGatewayRoutesResponse;
 import software.amazon.awssdk.services.ec2.model.TransitGatewayRoute;
+import software.amazon.awssdk.services.ec2.model.TransitGatewayRouteState;
+import software.amazon.awssdk.services.ec2.model.TransitGatewayRouteType;
 
 /**
  * What EC2 returns for only one object at a time: the routes of a transit gateway table, and the entries of a prefix list. Each object may fail
@@ -97,6 +100,21 @@ final class RouteDetails {
                 .flatMap(route -> Stream.ofNullable(route.prefixListId()));
     }
 
+    /** A static route of a VIP beats any list. A list that is dropped still counts, because it may isolate the node. */
+    private Stream<String> decisiveLists(String table) {
+        List<TransitGatewayRoute> routes = routes(table);
+        Set<CidrBlock> routed = routes.stream()
+                .filter(route -> route.type() == TransitGatewayRouteType.STATIC && route.prefixListId() == null)
+                .flatMap(route -> Stream.ofNullable(route.destinationCidrBlock()))
+                .map(CidrBlock::parse)
+                .collect(Collectors.toSet());
+        return listsWithoutEntries(table)
+                .filter(list -> !routed.containsAll(vips)
+                        || routes.stream()
+                                .anyMatch(route -> list.equals(route.prefixListId())
+                                        && route.state() == TransitGatewayRouteState.BLACKHOLE));
+    }
+
     /** Why it is unknown where a gateway's table sends a VIP. */
     Optional<KitException> failure(String id) {
         boolean tooLong = replies(id).flatMap(reply -> reply.find().stream()).anyMatch(RouteDetails::isCutOff)
@@ -109,7 +127,7 @@ final class RouteDetails {
                         "not all routes were read",
                         id + " has no route for a VIP, and more routes of one type and state than EC2 returns",
                         "create a route for each VIP there"))
-                : Stream.concat(replies(id), listsWithoutEntries(id).map(prefixLists::reply))
+                : Stream.concat(replies(id), decisiveLists(id).map(prefixLists::reply))
                         .flatMap(reply -> reply.failure().stream())
                         .findFirst();
     }

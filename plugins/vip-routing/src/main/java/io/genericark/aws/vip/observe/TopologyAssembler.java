@@ -123,8 +123,7 @@ final class TopologyAssembler {
         results.forEach((where, result) -> {
             Optional<String> account = place(where).map(Place::account);
             switch (result) {
-                case Failed(KitException why, var _) ->
-                    all.put(new UnreadPlace(where.region(), account, why.why()), why);
+                case Failed(KitException why) -> all.put(new UnreadPlace(where.region(), account, why.why()), why);
                 case Contents it ->
                     it.gaps()
                             .forEach(gap -> all.put(

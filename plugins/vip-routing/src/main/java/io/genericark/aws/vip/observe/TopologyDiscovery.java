@@ -2,44 +2,49 @@ package io.genericark.aws.vip.observe;
 
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.aws.calls.CallBounds;
 import io.genericark.aws.calls.Ec2Calls;
+import io.genericark.aws.calls.GracePeriod;
 import io.genericark.aws.calls.Parallel;
+import io.genericark.aws.calls.Scheduler;
 import io.genericark.aws.vip.observe.PlaceReader.Contents;
 import io.genericark.aws.vip.observe.PlaceReader.Failed;
 import io.genericark.aws.vip.observe.PlaceReader.Result;
 import io.genericark.aws.vip.topology.Attachment.Peering;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads all places of a request concurrently. If the regions are given, that takes one round trip, or more if something is new since
  * the last read. Otherwise the regions are discovered by following the peerings from this node's own region, with one more round
  * trip for each hop.
  *
- * <p>A place that does not respond in time is given up, does not delay the others, and is reported as
- * unread. Used once.
+ * <p>This node's own place has the time of the action. The others then have the {@link GracePeriod}; see {@link PlaceMemory} for those that
+ * need longer. Used once.
  */
 final class TopologyDiscovery {
 
+    private final PlaceRead.Order order;
     private final ObservationRequest request;
-    private final Function<RegionAccess, Ec2Calls> calls;
-    private final Map<RegionAccess, Scope> scopes;
     private final Purpose purpose;
+    private final Function<RegionAccess, Ec2Calls> calls;
+    private final Function<RegionAccess, PlaceMemory> memories;
+    private final BiFunction<RegionAccess, PlaceMemory, Scope> scopes;
     private final Duration timeLeft;
-    private final Duration longWait;
-    private final Map<RegionAccess, Future<Result>> reads = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("place-", 0).factory());
+    private final Scheduler scheduler;
+    private final Duration grace;
+    private final Set<RegionAccess> found = new HashSet<>();
+    private final Deque<Visit> open = new ArrayDeque<>();
+    private boolean over;
 
     /** How much of one place to read. */
     sealed interface Scope {
@@ -47,74 +52,163 @@ final class TopologyDiscovery {
         /** Nothing: use this earlier result. */
         record Nothing(Result before) implements Scope {}
 
+        /** Everything, but in the background: the place is known to be slow. */
+        record Background() implements Scope {}
+
         /** Only its routes and interfaces; the rest comes from this earlier result. */
         record Routes(Contents before) implements Scope {}
 
-        /** Everything; objects known from an earlier read are requested immediately. */
-        record Everything(Optional<Contents> before) implements Scope {}
+        /** Everything. The time for which the place has been silent already counts towards its grace period. */
+        record Everything(Duration silent) implements Scope {}
     }
 
-    /** Reads everything in places without a scope. */
+    private record Visit(
+            RegionAccess where,
+            Scope scope,
+            long begun,
+            @Nullable PlaceRead read) {}
+
     TopologyDiscovery(
-            ObservationRequest request,
+            PlaceRead.Order order,
             Function<RegionAccess, Ec2Calls> calls,
-            Map<RegionAccess, Scope> scopes,
-            Purpose purpose,
+            Function<RegionAccess, PlaceMemory> memories,
+            BiFunction<RegionAccess, PlaceMemory, Scope> scopes,
             Duration timeLeft) {
-        this.purpose = purpose;
-        this.timeLeft = timeLeft;
-        this.request = request;
+        this.order = order;
+        this.request = order.request();
+        this.purpose = order.purpose();
         this.calls = calls;
+        this.memories = memories;
         this.scopes = scopes;
-        longWait = calls.apply(request.start()).bounds().attempt().dividedBy(2);
+        this.timeLeft = timeLeft;
+        CallBounds bounds = calls.apply(request.start()).bounds();
+        scheduler = bounds.scheduler();
+        grace = GracePeriod.of(bounds.attempt());
     }
 
     /**
-     * Reads; blocks until all places have responded or were given up, or until the time is up.
+     * Reads; blocks until all places have responded or their time is up.
      *
      * @throws KitException TRANSIENT when the action was cancelled
      */
     Map<RegionAccess, Result> read() throws KitException {
-        try (threads) {
-            try {
-                request.regions().forEach(this::start);
-                start(request.home()); // the nearest: its answers are the first in any case
-                return results(System.nanoTime() + timeLeft.toNanos());
-            } finally {
-                threads.shutdownNow();
+        long deadline = scheduler.after(timeLeft);
+        long deadlineOfOthers = deadline - timeLeft.toNanos() / 4; // only the own place is worth the last of the time
+        Map<RegionAccess, Result> results = new HashMap<>();
+        try {
+            begin();
+            long ownRead = scheduler.nanos();
+            for (Visit visit = next(); visit != null; visit = next()) {
+                PlaceRead read = visit.read();
+                if (read != null && isOwn(visit.where())) {
+                    read.await(deadline);
+                    ownRead = scheduler.nanos();
+                } else if (read != null) {
+                    await(visit, read, Math.max(ownRead, visit.begun()), deadlineOfOthers);
+                }
+                done();
+                Result result = result(visit);
+                results.put(visit.where(), result);
+                followPeerings(result);
+            }
+            return results;
+        } catch (InterruptedException e) {
+            throw Parallel.cancelled("reading from AWS did not finish", e);
+        } finally {
+            end();
+        }
+    }
+
+    /** The own place is the first to be waited for, but the last to be asked: it is the nearest. */
+    private synchronized void begin() {
+        request.regions().stream()
+                .filter(region -> !region.equals(request.home()))
+                .forEach(this::start);
+        start(request.home());
+    }
+
+    /** Reading one place may find others, so their number is final only when none is open. */
+    private synchronized @Nullable Visit next() {
+        over = open.isEmpty();
+        return open.peekFirst();
+    }
+
+    private synchronized void done() {
+        open.removeFirst();
+    }
+
+    private synchronized void end() {
+        over = true;
+        for (Visit visit : open) {
+            PlaceRead read = visit.read();
+            if (read != null) {
+                var _ = settle(visit.where(), read);
             }
         }
     }
 
+    private void await(Visit visit, PlaceRead read, long from, long deadline) throws InterruptedException {
+        if (purpose.isSurvey()) {
+            read.awaitWhileAnswering(from, grace, deadline);
+        } else {
+            Duration silent = visit.scope() instanceof Scope.Everything(var time) ? time : Duration.ZERO;
+            read.await(Math.min(deadline, from + grace.minus(silent).toNanos()));
+        }
+    }
+
     /** Starts reading each place of a region once, even if several others refer to it. */
-    private void start(String region) {
-        request.in(region).forEach(where -> reads.computeIfAbsent(where, it -> threads.submit(() -> read(it))));
+    private synchronized void start(String region) {
+        for (RegionAccess where : request.in(region)) {
+            if (!over && found.add(where)) {
+                PlaceMemory memory = memories.apply(where);
+                memory.collect(grace);
+                Scope scope = scopes.apply(where, memory);
+                Visit visit = new Visit(where, scope, scheduler.nanos(), start(where, scope));
+                if (isOwn(where)) {
+                    open.addFirst(visit);
+                } else {
+                    open.addLast(visit);
+                }
+            }
+        }
+    }
+
+    private @Nullable PlaceRead start(RegionAccess where, Scope scope) {
+        return switch (scope) {
+            case Scope.Nothing _ -> {
+                memories.apply(where).skip();
+                yield null;
+            }
+            case Scope.Background _ -> null;
+            case Scope.Routes(var before) -> start(where, reader -> reader.routes(before));
+            case Scope.Everything _ -> start(where, everything(where));
+        };
+    }
+
+    private PlaceRead start(RegionAccess where, PlaceRead.Extent extent) {
+        return isOwn(where) || purpose.isSurvey()
+                ? PlaceRead.start(order, where, calls.apply(where), timeLeft, grace, extent)
+                : startPatiently(where, extent);
+    }
+
+    private PlaceRead startPatiently(RegionAccess where, PlaceRead.Extent extent) {
+        return PlaceRead.start(
+                order,
+                where,
+                calls.apply(where),
+                PlaceRead.LONGEST,
+                memories.apply(where).patience(grace),
+                extent);
+    }
+
+    private PlaceRead.Extent everything(RegionAccess where) {
+        Optional<Contents> known = memories.apply(where).known();
+        return reader -> reader.everything(known, this::follow);
     }
 
     private void follow(String region) {
         if (request.isFollowing()) {
             start(region);
-        }
-    }
-
-    private Result read(RegionAccess where) {
-        long begun = System.nanoTime();
-        try {
-            return switch (scopes.getOrDefault(where, new Scope.Everything(Optional.empty()))) {
-                case Scope.Nothing(var before) -> {
-                    followPeerings(before);
-                    yield before;
-                }
-                case Scope.Routes(var before) -> {
-                    followPeerings(before);
-                    yield new PlaceReader(request, where, calls.apply(where), purpose, timeLeft).routes(before);
-                }
-                case Scope.Everything(var before) ->
-                    new PlaceReader(request, where, calls.apply(where), purpose, timeLeft)
-                            .everything(before, this::follow);
-            };
-        } catch (KitException e) {
-            return new Failed(e, e.kind() == Kind.TRANSIENT && System.nanoTime() - begun > longWait.toNanos());
         }
     }
 
@@ -129,40 +223,71 @@ final class TopologyDiscovery {
         }
     }
 
-    /** Reading one place may start others, so their number is final only when all have finished. */
-    private Map<RegionAccess, Result> results(long deadline) throws KitException {
-        Map<RegionAccess, Result> results = new HashMap<>();
-        while (!results.keySet().containsAll(reads.keySet())) {
-            for (Map.Entry<RegionAccess, Future<Result>> read :
-                    Map.copyOf(reads).entrySet()) {
-                if (!results.containsKey(read.getKey())) {
-                    // only the own place is worth the last of the time
-                    long reserve = read.getKey().equals(request.start()) ? 0 : timeLeft.toNanos() / 4;
-                    results.put(read.getKey(), result(read.getKey(), read.getValue(), deadline - reserve));
-                }
-            }
+    /** Ends the wait for a read; empty if it has no result yet. */
+    private Optional<Result> settle(RegionAccess where, PlaceRead read) {
+        PlaceMemory memory = memories.apply(where);
+        Optional<Result> result = read.result();
+        if (result.isPresent() && purpose.isSurvey()) {
+            memory.learn(result.get());
+        } else if (result.isPresent()) {
+            memory.answered(result.get());
+        } else if (purpose.isSurvey() || isOwn(where)) {
+            read.cancel();
+        } else {
+            memory.late(read);
         }
-        return results;
+        return result;
     }
 
-    private static Result result(RegionAccess where, Future<Result> read, long deadline) throws KitException {
-        try {
-            return read.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            return new Failed(
-                    new KitException(Kind.TRANSIENT, where + " was not read", "the action ran out of time", "", e),
-                    true);
-        } catch (InterruptedException e) {
-            throw Parallel.cancelled("reading from AWS did not finish", e);
-        } catch (ExecutionException e) {
-            return new Failed(
-                    new KitException(
-                            Kind.BROKEN,
-                            where + " was not read",
-                            String.valueOf(e.getCause()),
-                            "report this as a bug in the kit",
-                            e),
-                    false);
+    private Result result(Visit visit) {
+        if (visit.scope() instanceof Scope.Nothing(var before)) {
+            return before;
         }
+        RegionAccess where = visit.where();
+        Optional<Result> fresh = Optional.ofNullable(visit.read()).flatMap(read -> settle(where, read));
+        if (purpose.isSurvey()) {
+            return fresh.orElse(unanswered(where));
+        }
+        if (isOwn(where)) {
+            return completed(where, fresh.orElse(unanswered(where)));
+        }
+        if (fresh.isPresent()) {
+            return fresh.get();
+        }
+        PlaceMemory memory = memories.apply(where);
+        memory.collect(grace);
+        Optional<Contents> earlier = memory.background(purpose);
+        if (earlier.isEmpty() || purpose == Purpose.CHECK) { // else the next read follows the writes
+            keepReading(where);
+        }
+        return earlier.isPresent() ? earlier.get() : unanswered(where);
+    }
+
+    /** Slow gateways do not hold up this node's own VPC. They too are read in the background, for a repair. */
+    private Result completed(RegionAccess own, Result fresh) {
+        if (!(fresh instanceof Contents contents) || contents.isComplete()) {
+            return fresh;
+        }
+        PlaceMemory memory = memories.apply(own);
+        Optional<Contents> earlier =
+                purpose == Purpose.REPAIR ? memory.background(purpose).filter(Contents::isComplete) : Optional.empty();
+        earlier.ifPresentOrElse(memory::used, () -> keepReading(own));
+        return earlier.orElse(contents);
+    }
+
+    private void keepReading(RegionAccess where) {
+        memories.apply(where).keepReading(() -> startPatiently(where, everything(where)));
+    }
+
+    private Failed unanswered(RegionAccess where) {
+        return new Failed(new KitException(
+                Kind.TRANSIENT,
+                where + " was not read",
+                isOwn(where) ? Parallel.TIME_IS_UP : "it needs more than " + grace.toMillis() + " ms to answer",
+                ""));
+    }
+
+    private boolean isOwn(RegionAccess where) {
+        return where.equals(request.start());
     }
 }

@@ -1,5 +1,6 @@
 package io.genericark.aws.vip.observe;
 
+import java.util.Objects;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.calls.Ec2Calls;
@@ -10,10 +11,12 @@ import io.genericark.aws.vip.observe.TopologyDiscovery.Scope;
 import io.genericark.aws.vip.topology.TopologyIndex;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -21,39 +24,36 @@ import java.util.function.Function;
  * each resource: they complete a partial read, and allow a full read to take fewer round trips.
  *
  * <p>A place that does not respond is skipped and reported as unread. Only the region of this node must be readable, because
- * the path to the VIP ends there; a role that fails there affects only the tables of its account. A silent place is
- * waited for once: the same action does not ask it again, and neither does the check that confirms a restore.
+ * the path to the VIP ends there; a role that fails there affects only the tables of its account. A slow place is
+ * waited for once: the same action does not wait for it again, and neither do checks. It is read in the background instead.
  */
 public final class TopologyObserver {
+
+    private static final Scope EVERYTHING = new Scope.Everything(Duration.ZERO);
+    private static final Scope BACKGROUND = new Scope.Background();
 
     private final Map<String, Memory> memories = new ConcurrentHashMap<>();
     private final LastAttachments attachments = new LastAttachments();
 
-    /**
-     * What is known from earlier reads.
-     *
-     * @param ages how many reads ago each place was read
-     * @param action the action that last read everything; empty once a sample was read
-     */
-    private record Memory(
-            ObservationRequest request,
-            Map<RegionAccess, Result> results,
-            Map<RegionAccess, Integer> ages,
-            Optional<Object> action) {
+    /** What is known from earlier reads. */
+    private static final class Memory {
+        private final ObservationRequest request;
+        private final Map<RegionAccess, PlaceMemory> places = new ConcurrentHashMap<>();
+        /** The takeover or repair that has read last, unless a check has followed. */
+        private final AtomicReference<Optional<Action>> action = new AtomicReference<>(Optional.empty());
+        /** The places of the last observation. */
+        private volatile Set<RegionAccess> reached = Set.of();
 
-        /** Scopes that skip the silent places. This node's own region is always needed. */
-        Map<RegionAccess, Scope> withoutSilent() {
-            Map<RegionAccess, Scope> scopes = new HashMap<>();
-            results.forEach((where, result) -> {
-                if (result instanceof Failed failed
-                        && failed.silent()
-                        && !where.region().equals(request.home())) {
-                    scopes.put(where, new Scope.Nothing(result));
-                }
-            });
-            return scopes;
+        Memory(ObservationRequest request) {
+            this.request = request;
+        }
+
+        PlaceMemory of(RegionAccess where) {
+            return places.computeIfAbsent(where, _ -> new PlaceMemory());
         }
     }
+
+    private record Action(Object identity, Purpose purpose) {}
 
     /**
      * Reads everything. Blocks, but never longer than the time left.
@@ -71,11 +71,20 @@ public final class TopologyObserver {
             Duration timeLeft)
             throws KitException {
         Memory memory = memory(resource, request);
-        Map<RegionAccess, Scope> scopes = everything(memory);
-        if (memory.action().equals(Optional.of(action))) {
-            scopes.putAll(memory.withoutSilent());
+        if (purpose.isSurvey()) {
+            return observe(memory, purpose, calls, timeLeft, (_, _) -> EVERYTHING);
         }
-        return observe(resource, Optional.of(action), purpose, request, calls, timeLeft, scopes);
+        Optional<Action> now = Optional.of(new Action(action, purpose));
+        if (memory.action.getAndSet(now).equals(now)) {
+            return observe(memory, purpose, calls, timeLeft, (_, place) -> place.isSlow() ? BACKGROUND : EVERYTHING);
+        }
+        return observe(
+                memory,
+                purpose,
+                calls,
+                timeLeft,
+                (_, place) ->
+                        purpose == Purpose.TAKEOVER ? new Scope.Everything(place.forgetBackground()) : EVERYTHING);
     }
 
     /**
@@ -88,22 +97,26 @@ public final class TopologyObserver {
     public Observation routes(
             String resource, ObservationRequest request, Function<RegionAccess, Ec2Calls> calls, Duration timeLeft)
             throws KitException {
-        Map<RegionAccess, Scope> scopes = new HashMap<>();
-        memory(resource, request)
-                .results()
-                .forEach((where, result) -> scopes.put(
-                        where,
-                        switch (result) {
-                            case Contents before -> new Scope.Routes(before);
-                            case Failed _ -> new Scope.Nothing(result);
-                        }));
+        Memory memory = memory(resource, request);
+        Purpose purpose = memory.action.get().map(Action::purpose).orElse(Purpose.TAKEOVER);
         return observe(
-                resource, memory(resource, request).action(), Purpose.TAKEOVER, request, calls, timeLeft, scopes);
+                memory,
+                purpose,
+                calls,
+                timeLeft,
+                (_, place) -> place.isSlow()
+                        ? BACKGROUND
+                        : place.latest()
+                                .<Scope>map(before -> before instanceof Contents contents
+                                        ? new Scope.Routes(contents)
+                                        : new Scope.Nothing(before))
+                                .orElse(EVERYTHING));
     }
 
     /**
      * Reads this node's own region, what could not be read the last time, and the place that was read longest ago. The rest comes
-     * from earlier reads. The first time it reads everything.
+     * from earlier reads. The first time it reads everything. After a takeover it reads only the own region, because the service waits for
+     * that check.
      *
      * @param resource the resource for which to read
      * @throws KitException see {@link #everything}
@@ -112,62 +125,50 @@ public final class TopologyObserver {
             String resource, ObservationRequest request, Function<RegionAccess, Ec2Calls> calls, Duration timeLeft)
             throws KitException {
         Memory memory = memory(resource, request);
-        Map<RegionAccess, Scope> scopes = everything(memory);
-        Map<RegionAccess, Scope> others = new HashMap<>();
-        memory.results().forEach((where, result) -> {
-            if (result instanceof Contents && !where.region().equals(request.home())) {
-                others.put(where, new Scope.Nothing(result));
-            }
-        });
-        Optional<RegionAccess> oldest = others.keySet().stream()
+        boolean confirms = memory.action
+                .getAndSet(Optional.empty())
+                .filter(action -> action.purpose() == Purpose.TAKEOVER)
+                .isPresent();
+        Optional<RegionAccess> oldest = memory.reached.stream()
+                .filter(where -> !where.region().equals(request.home()) && isSettled(memory.of(where)))
                 .min(Comparator.<RegionAccess>comparingInt(
-                                where -> -memory.ages().getOrDefault(where, 0))
+                                where -> -memory.of(where).skipped())
                         .thenComparing(RegionAccess::toString));
-        oldest.ifPresent(others::remove);
-        scopes.putAll(others);
-        if (memory.action().isPresent()) {
-            scopes.putAll(memory.withoutSilent());
-        }
-        return observe(resource, Optional.empty(), Purpose.CHECK, request, calls, timeLeft, scopes);
+        return observe(memory, Purpose.CHECK, calls, timeLeft, (where, place) -> {
+            if (place.isSlow()) {
+                return BACKGROUND;
+            }
+            boolean waitsItsTurn = confirms || (isSettled(place) && !oldest.equals(Optional.of(where)));
+            return place.latest()
+                    .filter(_ ->
+                            waitsItsTurn && !where.region().equals(request.home()) && memory.reached.contains(where))
+                    .<Scope>map(Scope.Nothing::new)
+                    .orElse(EVERYTHING);
+        });
+    }
+
+    private static boolean isSettled(PlaceMemory place) {
+        return !place.isSlow() && place.latest().filter(PlaceMemory::isComplete).isPresent();
     }
 
     private Memory memory(String resource, ObservationRequest request) {
-        Memory memory = memories.get(resource);
-        return memory != null && memory.request().equals(request)
-                ? memory
-                : new Memory(request, Map.of(), Map.of(), Optional.empty());
-    }
-
-    private static Map<RegionAccess, Scope> everything(Memory memory) {
-        Map<RegionAccess, Scope> scopes = new HashMap<>();
-        memory.results().forEach((where, result) -> {
-            if (result instanceof Contents before) {
-                scopes.put(where, new Scope.Everything(Optional.of(before)));
-            }
-        });
-        return scopes;
+        return Objects.requireNonNull(memories.compute( resource, (_, known) -> known != null && known.request.equals(request) ? known : new Memory(request)));
     }
 
     private Observation observe(
-            String resource,
-            Optional<Object> action,
+            Memory memory,
             Purpose purpose,
-            ObservationRequest request,
             Function<RegionAccess, Ec2Calls> calls,
             Duration timeLeft,
-            Map<RegionAccess, Scope> scopes)
+            BiFunction<RegionAccess, PlaceMemory, Scope> scopes)
             throws KitException {
-        Map<RegionAccess, Result> results = new TopologyDiscovery(request, calls, scopes, purpose, timeLeft).read();
-        memories.compute(resource, (_, before) -> {
-            Map<RegionAccess, Integer> ages = new HashMap<>();
-            results.keySet()
-                    .forEach(where -> ages.put(
-                            where,
-                            before != null && scopes.get(where) instanceof Scope.Nothing
-                                    ? before.ages().getOrDefault(where, 0) + 1
-                                    : 0));
-            return new Memory(request, results, ages, action);
-        });
+        ObservationRequest request = memory.request;
+        Map<RegionAccess, Result> results = new TopologyDiscovery(
+                        new PlaceRead.Order(request, purpose), calls, memory::of, scopes, timeLeft)
+                .read();
+        if (!purpose.isSurvey()) {
+            memory.reached = Set.copyOf(results.keySet());
+        }
         if (results.get(request.start()) instanceof Failed failed) {
             throw failed.why();
         }

@@ -9,6 +9,7 @@
  *       {@link io.genericark.aws.vip.observe.RegionAccess}. {@link io.genericark.aws.vip.observe.Observation}: the result.
  *   <li>{@code TopologyDiscovery}: reads all places concurrently. {@code TopologyAssembler}: combines the results.
  *       {@code LastAttachments}: completes routes whose attachment was deleted.
+ *   <li>{@code PlaceRead}: one read on its own thread. {@code PlaceMemory}: keeps a slow one running, and its result for later actions.
  *   <li>{@code PlaceReader}: reads one place, with {@code Interfaces}, {@code Gateways}, {@code Vpcs} and {@code RouteDetails}, in few round trips of many calls
  *       each, the {@code CallBatch}es.
  *   <li>{@code Ec2Reads}: the calls. {@code TopologyMapper}: converts their replies to values of the topology.

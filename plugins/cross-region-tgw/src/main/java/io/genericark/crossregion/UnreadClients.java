@@ -1,0 +1,49 @@
+package io.genericark.crossregion;
+
+import io.genericark.aws.vip.topology.Attachment;
+import io.genericark.aws.vip.topology.AttachmentId;
+import io.genericark.aws.vip.topology.Topology;
+import io.genericark.aws.vip.topology.UnreadPlace;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Tells which clients may be affected by a place that was not read. Pure. */
+final class UnreadClients {
+
+    private static final int MOST_NAMED = 5;
+
+    private UnreadClients() {}
+
+    /** The same place, with a reason that also names the networks that the gateways which were read route to it. */
+    static UnreadPlace named(UnreadPlace place, Topology topology) {
+        List<String> networks = topology.read().stream().anyMatch(place::is) ? List.of() : networks(place, topology);
+        String more = networks.size() > MOST_NAMED ? " and " + (networks.size() - MOST_NAMED) + " more" : "";
+        String named = networks.isEmpty()
+                ? ""
+                : networks.stream().limit(MOST_NAMED).collect(Collectors.joining(", ", " (", more + ")"));
+        return new UnreadPlace(
+                place.region(),
+                place.account(),
+                place.reason() + "; clients there" + named + " may not reach this node");
+    }
+
+    /** Default routes name no network, and host routes are those of VIPs. */
+    private static List<String> networks(UnreadPlace place, Topology topology) {
+        Set<AttachmentId> peerings = topology.attachments().stream()
+                .filter(it -> it instanceof Attachment.Peering peering
+                        && (place.is(peering.requester().place())
+                                || place.is(peering.accepter().place())))
+                .map(Attachment::id)
+                .collect(Collectors.toSet());
+        return topology.tgwTables().stream()
+                .flatMap(table -> table.routes().stream())
+                .filter(route -> route.attachments().stream().anyMatch(peerings::contains))
+                .flatMap(route -> route.destination().blocks().stream())
+                .filter(block -> block.prefix() > 0 && block.prefix() < (block.isIpv6() ? 128 : 32))
+                .map(Object::toString)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}
