@@ -302,7 +302,10 @@ final class CrossRegionKitTest extends KitOnSampleNet {
     void inTurn() throws KitException {
         Run run = on(net.a);
         run.restore();
-        Set<String> others = new TreeSet<>();
+ aws.forgetCalls();
+ assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
+ assertThat(regionsAsked()).as("the service waits for the first check").containsExactly(net.a.region().name());
+ Set<String> others = new TreeSet<>();
         for (int i = 0; i < 2; i++) {
             aws.forgetCalls();
             assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
@@ -317,9 +320,7 @@ final class CrossRegionKitTest extends KitOnSampleNet {
 
     @Test
     @DisplayName("drift in a region is found when its turn comes")
-    void driftInTurn() throws KitException {
-        Run run = on(net.a);
-        run.restore();
+    void driftInTurn() throws KitException { Run run = on(net.a); run.restore(); assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
         net.c.transitTable().replaceRoute(VIP, net.peering("bc"));
         List<Health> checks = new ArrayList<>();
         for (int i = 0; i < 2; i++) {

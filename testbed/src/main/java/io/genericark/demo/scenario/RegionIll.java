@@ -28,6 +28,11 @@ final class RegionIll implements Scenario {
     }
 
     @Override
+    public String settings() {
+        return "ark.timing.profile = wan\n";
+    }
+
+    @Override
     public String run(DemoCluster cluster) throws IOException {
         var first = cluster.awaitService();
         Everywhere.awaitNoWarning(cluster, first);

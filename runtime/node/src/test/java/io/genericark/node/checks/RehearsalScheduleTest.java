@@ -53,7 +53,8 @@ class RehearsalScheduleTest implements StrictCheckPort {
     private ZonedDateTime now = ZonedDateTime.parse("2027-03-27T12:00+01:00[Europe/Berlin]");
     private List<Diagnostic> found = List.of();
     private List<Diagnostic> foundByPreflight = List.of();
-    private RehearsalLog stored = RehearsalLog.EMPTY;
+    private final Set<KitAction> cancelledOnce = new TreeSet<>();
+ private RehearsalLog stored = RehearsalLog.EMPTY;
 
     @BeforeEach
     void form() {
@@ -100,7 +101,7 @@ class RehearsalScheduleTest implements StrictCheckPort {
         problems.forEach(each -> findings.add(
                 new Finding(Severity.valueOf(each.severity().name()), each.what(), each.why(), each.next())));
         return CompletableFuture.completedFuture(new FromHost.Finished(
-                1, Outcome.OK, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
+                1, cancelledOnce.remove(action) ? Outcome.CANCELLED : Outcome.OK, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
     }
 
     @Override
@@ -265,5 +266,14 @@ class RehearsalScheduleTest implements StrictCheckPort {
                 .last()
                 .extracting(Diagnostic::next)
                 .isEqualTo("ark doctor --deep --last");
+    }
+
+    @Test
+    void aRehearsalThatGaveWayToARepairAsksAgain() throws InterruptedException {
+        cancelledOnce.addAll(Set.of(KitAction.PLAN, KitAction.DEEP_PREFLIGHT));
+
+        var findings = new ReadinessChecks(A, this, Optional::empty).rehearse(Resource.of(VIP, "kit", "vip", new TreeMap<>()));
+
+        assertThat(findings.orElseThrow().unchecked()).isEmpty();
     }
 }

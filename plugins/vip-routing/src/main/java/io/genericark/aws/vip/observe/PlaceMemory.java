@@ -87,6 +87,15 @@ final class PlaceMemory {
         }
     }
 
+    /** Records the read of a survey, which may have waited longer than other actions do. */
+    synchronized void surveyed(Result result) {
+        if (!slow) {
+            skipped = 0;
+            latest = Optional.of(result);
+        }
+        learn(result);
+    }
+
     /** Records a read that no action waits for any longer. It goes on, unless an older one does. */
     synchronized void late(PlaceRead read) {
         slow = true;
@@ -145,7 +154,7 @@ final class PlaceMemory {
         }
     }
 
-    synchronized void learn(Result result) {
+    private void learn(Result result) {
         incomplete = isComplete(result) ? 0 : incomplete + 1;
         if (result instanceof Contents contents && (contents.isComplete() || known.isEmpty())) {
             known = Optional.of(contents);

@@ -228,7 +228,7 @@ final class TopologyDiscovery {
         PlaceMemory memory = memories.apply(where);
         Optional<Result> result = read.result();
         if (result.isPresent() && purpose.isSurvey()) {
-            memory.learn(result.get());
+            memory.surveyed(result.get());
         } else if (result.isPresent()) {
             memory.answered(result.get());
         } else if (purpose.isSurvey() || isOwn(where)) {
