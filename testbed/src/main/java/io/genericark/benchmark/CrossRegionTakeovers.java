@@ -172,10 +172,10 @@ public final class CrossRegionTakeovers {
                 regions.leadTo(ELSEWHERE);
                 Thread.sleep(pauseMillis);
                 long taken = host.run(KIT, KitAction.RESTORE, "measured", settings);
- if (!regions.astray(HERE).isEmpty()) { // as a node does after the check that confirms a restore
- taken += host.run(KIT, KitAction.RECOVER, "measured", settings);
- }
- if (!regions.astray(HERE).isEmpty()) {
+                if (!regions.astray(HERE).isEmpty()) { // as a node does after the check that confirms a restore
+                    taken += host.run(KIT, KitAction.RECOVER, "measured", settings);
+                }
+                if (!regions.astray(HERE).isEmpty()) {
                     throw new IOException("the kit says that it has taken over, but " + regions.astray(HERE)
                             + " do not lead to its node; nothing was measured");
                 }

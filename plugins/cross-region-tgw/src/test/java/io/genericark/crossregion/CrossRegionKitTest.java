@@ -302,10 +302,12 @@ final class CrossRegionKitTest extends KitOnSampleNet {
     void inTurn() throws KitException {
         Run run = on(net.a);
         run.restore();
- aws.forgetCalls();
- assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
- assertThat(regionsAsked()).as("the service waits for the first check").containsExactly(net.a.region().name());
- Set<String> others = new TreeSet<>();
+        aws.forgetCalls();
+        assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
+        assertThat(regionsAsked())
+                .as("the service waits for the first check")
+                .containsExactly(net.a.region().name());
+        Set<String> others = new TreeSet<>();
         for (int i = 0; i < 2; i++) {
             aws.forgetCalls();
             assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
@@ -320,7 +322,10 @@ final class CrossRegionKitTest extends KitOnSampleNet {
 
     @Test
     @DisplayName("drift in a region is found when its turn comes")
-    void driftInTurn() throws KitException { Run run = on(net.a); run.restore(); assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
+    void driftInTurn() throws KitException {
+        Run run = on(net.a);
+        run.restore();
+        assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
         net.c.transitTable().replaceRoute(VIP, net.peering("bc"));
         List<Health> checks = new ArrayList<>();
         for (int i = 0; i < 2; i++) {

@@ -56,9 +56,7 @@ final class IllRegionTest extends KitOnSampleNet {
             }
             ill.faults().forEach(owner.calls::add);
 
-            var st = owner.takeOver();
-            System.out.println("STARTED " + st.toMillis());
-            assertThat(st).isLessThanOrEqualTo(START);
+            assertThat(owner.takeOver()).isLessThanOrEqualTo(START);
             owner.repair();
             if (staysSlow) {
                 follow(owner, Duration.ofMinutes(6));
@@ -175,7 +173,6 @@ final class IllRegionTest extends KitOnSampleNet {
             assertThat(owner.now()).as("the time until all clients arrive").isLessThan(limit);
             checkHonestly(owner);
         }
-        System.out.println("FOLLOWED " + owner.now().toSeconds());
     }
 
     /** A check neither fails, nor overlooks routes that are still wrong after it. */

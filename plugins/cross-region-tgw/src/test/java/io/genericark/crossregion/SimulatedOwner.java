@@ -1,6 +1,5 @@
 package io.genericark.crossregion;
 
-import java.util.Objects;
 import io.genericark.api.ContractContext;
 import io.genericark.api.Health;
 import io.genericark.api.KitContext;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -148,7 +148,8 @@ final class SimulatedOwner implements AutoCloseable {
                 new Class<?>[] {KitContext.class},
                 (self, method, arguments) -> switch (method.getName()) {
                     case "timeLeft" -> longer(Duration.ZERO, timeout.minus(time.since(begun)));
-                    case "equals" -> System.identityHashCode(self) == System.identityHashCode(Objects.requireNonNull(arguments)[0]);
+                    case "equals" ->
+                        System.identityHashCode(self) == System.identityHashCode(Objects.requireNonNull(arguments)[0]);
                     default -> method.invoke(fixed, arguments);
                 });
     }

@@ -13,7 +13,6 @@ public interface Scheduler extends ThreadFactory {
 
     /** Virtual threads, whose blocking socket calls can be interrupted, and the time of this machine. */
     Scheduler SYSTEM = new Scheduler() {
-        
 
         @Override
         public Thread newThread(Runnable task) {
@@ -36,9 +35,9 @@ public interface Scheduler extends ThreadFactory {
     };
 
     @Override
- Thread newThread(Runnable task);
+    Thread newThread(Runnable task);
 
- /** A monotonic clock. */
+    /** A monotonic clock. */
     long nanos();
 
     /** Blocks until the task has ended in any way, or the clock has reached the deadline. */

@@ -1,6 +1,7 @@
 package io.genericark.aws.calls;
 
 import static java.util.Objects.requireNonNull;
+
 import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.faults.FaultEffect;
@@ -149,7 +150,8 @@ public final class SimulatedCalls implements SdkHttpClient {
             if (!scope.find() || !action.find()) {
                 throw new IOException("not a signed query: " + request.httpRequest());
             }
-            return new Fault.Scope(requireNonNull(scope.group(2)), requireNonNull(action.group(1)), requireNonNull(scope.group(1)));
+            return new Fault.Scope(
+                    requireNonNull(scope.group(2)), requireNonNull(action.group(1)), requireNonNull(scope.group(1)));
         }
     }
 

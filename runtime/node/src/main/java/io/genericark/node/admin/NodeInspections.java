@@ -43,7 +43,15 @@ record NodeInspections(NodeId self, ReplicatedState replicatedState, KitHosts ki
                 ? resource.policy().timeoutMillis(Action.RESTORE)
                 : resource.policy().timeoutMillis(Action.QUICK_CHECK);
         try {
-            var answer = KitAnswers.askingAgain(action, () -> kitHosts.inspect( inspect.tag().value(), resource.id(), resource.kit(), action, parameters, timeoutMillis))
+            var answer = KitAnswers.askingAgain(
+                            action,
+                            () -> kitHosts.inspect(
+                                    inspect.tag().value(),
+                                    resource.id(),
+                                    resource.kit(),
+                                    action,
+                                    parameters,
+                                    timeoutMillis))
                     .get(timeoutMillis + 5_000, TimeUnit.MILLISECONDS);
             var isTraced = action == KitAction.TRACE && answer.outcome() == Outcome.OK;
             var summary = isTraced

@@ -1,8 +1,7 @@
 package io.genericark.node.execution;
 
-import java.util.function.Supplier;
-import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.FromHost;
+import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** Waits for the result of a check that changes nothing. */
 public final class KitAnswers {
@@ -33,13 +33,17 @@ public final class KitAnswers {
      * Asks once more if an administrator's inspection had to give way. A resource with drift is repaired after every check, and the second
      * request waits for that repair. The periodic checks, which give way to every action, have their own schedule.
      */
-    public static CompletableFuture<FromHost.Finished> askingAgain(KitAction action, Supplier<CompletableFuture<FromHost.Finished>> ask) {
+    public static CompletableFuture<FromHost.Finished> askingAgain(
+            KitAction action, Supplier<CompletableFuture<FromHost.Finished>> ask) {
         if (!action.givesWayTo(KitAction.RECOVER) || action.givesWayTo(KitAction.QUICK_CHECK)) {
             return ask.get();
         }
-        return ask.get().thenCompose(first -> first.outcome() == Outcome.CANCELLED
-                ? CompletableFuture.supplyAsync(ask, Thread::startVirtualThread).thenCompose(second -> second) // not on the thread that reads the kit-host
-                : CompletableFuture.completedFuture(first));
+        return ask.get()
+                .thenComposeAsync(
+                        first -> first.outcome() == Outcome.CANCELLED
+                                ? ask.get()
+                                : CompletableFuture.completedFuture(first),
+                        Thread::startVirtualThread); // not on the thread that reads the kit-host
     }
 
     /** Whether the outcome of a check shows that the action itself would fail. Any other error leaves that open. */

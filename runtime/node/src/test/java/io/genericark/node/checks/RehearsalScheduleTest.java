@@ -54,7 +54,7 @@ class RehearsalScheduleTest implements StrictCheckPort {
     private List<Diagnostic> found = List.of();
     private List<Diagnostic> foundByPreflight = List.of();
     private final Set<KitAction> cancelledOnce = new TreeSet<>();
- private RehearsalLog stored = RehearsalLog.EMPTY;
+    private RehearsalLog stored = RehearsalLog.EMPTY;
 
     @BeforeEach
     void form() {
@@ -101,7 +101,17 @@ class RehearsalScheduleTest implements StrictCheckPort {
         problems.forEach(each -> findings.add(
                 new Finding(Severity.valueOf(each.severity().name()), each.what(), each.why(), each.next())));
         return CompletableFuture.completedFuture(new FromHost.Finished(
-                1, cancelledOnce.remove(action) ? Outcome.CANCELLED : Outcome.OK, "", "", 0, Optional.empty(), List.of(), findings, List.of(), "", List.of()));
+                1,
+                cancelledOnce.remove(action) ? Outcome.CANCELLED : Outcome.OK,
+                "",
+                "",
+                0,
+                Optional.empty(),
+                List.of(),
+                findings,
+                List.of(),
+                "",
+                List.of()));
     }
 
     @Override
@@ -272,7 +282,8 @@ class RehearsalScheduleTest implements StrictCheckPort {
     void aRehearsalThatGaveWayToARepairAsksAgain() throws InterruptedException {
         cancelledOnce.addAll(Set.of(KitAction.PLAN, KitAction.DEEP_PREFLIGHT));
 
-        var findings = new ReadinessChecks(A, this, Optional::empty).rehearse(Resource.of(VIP, "kit", "vip", new TreeMap<>()));
+        var findings =
+                new ReadinessChecks(A, this, Optional::empty).rehearse(Resource.of(VIP, "kit", "vip", new TreeMap<>()));
 
         assertThat(findings.orElseThrow().unchecked()).isEmpty();
     }

@@ -1,6 +1,5 @@
 package io.genericark.aws.vip.observe;
 
-import java.util.Objects;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
 import io.genericark.aws.calls.Ec2Calls;
@@ -12,6 +11,7 @@ import io.genericark.aws.vip.topology.TopologyIndex;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -152,7 +152,8 @@ public final class TopologyObserver {
     }
 
     private Memory memory(String resource, ObservationRequest request) {
-        return Objects.requireNonNull(memories.compute( resource, (_, known) -> known != null && known.request.equals(request) ? known : new Memory(request)));
+        return Objects.requireNonNull(memories.compute(
+                resource, (_, known) -> known != null && known.request.equals(request) ? known : new Memory(request)));
     }
 
     private Observation observe(
