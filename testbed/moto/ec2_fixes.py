@@ -2,10 +2,12 @@
 
 VPC routes: DryRun changes nothing, targets are validated, and a route to a dead target is a blackhole.
 Transit gateway routes: ReplaceTransitGatewayRoute exists, routes name their attachment, and searches can filter by it.
+Transit gateway attachments: a VPC's blocks propagate to the default table, and each side of a peering sees its own gateway.
 Addresses: an Elastic IP or a secondary address moves only if the request allows it, and leaves its old interface.
 Instances: they start with their secondary addresses and groups, and share the source/destination check with their primary interface.
 """
 
+import copy
 import ipaddress
 import threading
 from collections.abc import Callable
@@ -17,6 +19,7 @@ from moto.ec2.models.elastic_ip_addresses import ElasticAddressBackend
 from moto.ec2.models.elastic_network_interfaces import NetworkInterfaceBackend
 from moto.ec2.models.instances import Instance
 from moto.ec2.models.route_tables import Route
+from moto.ec2.models.transit_gateway_attachments import TransitGatewayAttachmentBackend
 from moto.ec2.responses.route_tables import RouteTables
 from moto.ec2.responses.transit_gateway_route_tables import TransitGatewayRouteTable
 
@@ -151,6 +154,7 @@ def write_transit_route(call: Any, *, create: bool) -> Any:
         if attachment.state != "available":
             raise EC2ClientError("IncorrectState", f"{name} is in invalid state")
         if not blackhole:
+            attachment = seen_from(call.ec2_backend, attachment)
             route["transitGatewayAttachments"] = [
                 {"resourceId": attachment.resource_id, "resourceType": attachment.resource_type, "transitGatewayAttachmentId": name}]
     elif not blackhole:
@@ -200,9 +204,42 @@ def with_current_state(backend: Any, route: dict[str, Any]) -> dict[str, Any]:
     return route
 
 
+def propagated_routes(backend: Any, table: Any) -> list[dict[str, Any]]:
+    options = backend.transit_gateways[table.transit_gateway_id].options
+    if options["DefaultRouteTablePropagation"] != "enable" or options["PropagationDefaultRouteTableId"] != table.id:
+        return []
+    return [
+        {
+            "destinationCidrBlock": block["cidr_block"], "state": "active", "type": "propagated",
+            "transitGatewayAttachments": [{"resourceId": it.resource_id, "resourceType": "vpc", "transitGatewayAttachmentId": it.id}],
+        }
+        for it in backend.transit_gateway_attachments.values() if it.resource_type == "vpc" and it.transit_gateway_id == table.transit_gateway_id
+        for block in backend.get_vpc(it.resource_id).get_cidr_block_association_set() if block["cidr_block"] not in table.routes
+    ]
+
+
+def seen_from(backend: Any, attachment: Any) -> Any:
+    """moto keeps one object for both sides of a peering, and describes it as the requester sees it."""
+    if attachment.resource_type != "peering" or attachment.transit_gateway_id in backend.transit_gateways:
+        return attachment
+    view = copy.copy(attachment)
+    view.transit_gateway_id, view.resource_id = attachment.resource_id, attachment.transit_gateway_id
+    view.transit_gateway_route_table = backend.transit_gateways[view.transit_gateway_id].default_route_table
+    return view
+
+
+def describe_attachments(original: Callable[..., Any], backend: Any, **named: Any) -> list[Any]:
+    return [seen_from(backend, it) for it in original(backend, **named)]
+
+
+def only(resource_type: str) -> Callable[..., list[Any]]:
+    """moto lists attachments of all types, whichever type a call asks for."""
+    return lambda original, backend, **named: [it for it in original(backend, **named) if it.resource_type == resource_type]
+
+
 def search_transit_routes(call: Any) -> Any:
-    filters = call._filters_from_querystring()
-    routes = [with_current_state(call.ec2_backend, it) for it in transit_table(call).routes.values()]
+    filters, table = call._filters_from_querystring(), transit_table(call)
+    routes = [with_current_state(call.ec2_backend, it) for it in table.routes.values()] + propagated_routes(call.ec2_backend, table)
     for name, values in filters.items():
         routes = [it for it in routes if passes_filter(it, name, values)]
     if routes and "route-search.longest-prefix-match" in filters:
@@ -272,6 +309,9 @@ def install() -> None:
     setattr(TransitGatewayRouteTable, "replace_transit_gateway_route", lambda call: write_transit_route(call, create=False))
     setattr(TransitGatewayRouteTable, "search_transit_gateway_routes", search_transit_routes)
     wrap(TransitGatewayRouteTable, "delete_transit_gateway_route", delete_transit_route)
+    wrap(TransitGatewayAttachmentBackend, "describe_transit_gateway_attachments", describe_attachments)
+    wrap(TransitGatewayAttachmentBackend, "describe_transit_gateway_vpc_attachments", only("vpc"))
+    wrap(TransitGatewayAttachmentBackend, "describe_transit_gateway_peering_attachments", only("peering"))
     wrap(ElasticAddressBackend, "associate_address", associate_address)
     wrap(NetworkInterfaceBackend, "assign_private_ip_addresses", assign_private_addresses)
     wrap(Instance, "prep_nics", prepare_interfaces)

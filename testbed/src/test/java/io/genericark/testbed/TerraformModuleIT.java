@@ -55,7 +55,8 @@ class TerraformModuleIT {
                 "address_a", "10.0.1.10",
                 "node_b", "node-b",
                 "address_b", "10.0.2.10",
-                "store", "s3://third-vote/ark/office?region=eu-west-1");
+                "store", "s3://third-vote/ark/office?region=eu-west-1",
+                "timing", "store");
         var text = PLACEHOLDER
                 .matcher(Files.readString(MODULE.resolve("files/ark.conf.tftpl")))
                 .replaceAll(name -> Objects.requireNonNull(values.get(name.group(1)), name.group()));

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * IAM with SimulatePrincipalPolicy. There are no policies: an action is denied if a {@code denied} fault applies to the caller, or by the
@@ -33,6 +35,9 @@ public final class IamService implements AwsService {
 
     @Override
     public Answer perform(ApiCall call) {
+        if (call.action().equals("PutRolePolicy")) {
+            return putRolePolicy(call);
+        }
         if (!call.action().equals("SimulatePrincipalPolicy")) {
             throw AwsError.badRequest("InvalidAction", "Could not find operation " + call.action());
         }
@@ -46,6 +51,24 @@ public final class IamService implements AwsService {
                             .list("ActionNames.member")
                             .forEach(action -> xml.element("member", () -> result(xml, call, action))));
         });
+    }
+
+    /** Checks the role and the form of the policy, which has no effect. */
+    private Answer putRolePolicy(ApiCall call) {
+        requirePrincipal("arn:aws:iam::" + AwsWorld.ACCOUNT + ":role/"
+                + call.parameters().get("RoleName"));
+        if (!isPolicy(call.parameters().get("PolicyDocument"))) {
+            throw AwsError.badRequest("MalformedPolicyDocument", "Syntax errors in policy.");
+        }
+        return CommonXml.result(call, NAMESPACE, _ -> {});
+    }
+
+    private static boolean isPolicy(String document) {
+        try {
+            return JsonMapper.shared().readTree(document).has("Statement");
+        } catch (JacksonException e) {
+            return false;
+        }
     }
 
     private void requirePrincipal(String arn) {
