@@ -131,7 +131,7 @@ class VipDryRunTest {
     @Test
     void theDiagramOfThePageIsWhatItsCommandPrints() throws IOException {
         var page = Files.readString(ROOT.resolve("docs/guides/cross-region.md"));
-        var diagram = page.substring(page.indexOf("---\ntitle:"), page.indexOf("```\n\n## IAM"));
+        var diagram = page.substring(page.indexOf("---\ntitle:"), page.indexOf("```\n\n## Failures"));
 
         assertThat(page).contains("three-regions.json --to node-b --draw mermaid\n");
         assertThat(vip("trace", "--to", "node-b", "--draw", "mermaid").out()).isEqualTo(diagram);

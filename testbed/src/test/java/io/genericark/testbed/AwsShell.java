@@ -15,12 +15,13 @@ record AwsShell(URI endpoint, Path directory) {
     /** Older versions, such as that of Debian 12, ignore the variable and would call AWS. */
     static final String WITH_ENDPOINT = "aws() { command aws --endpoint-url \"$AWS_ENDPOINT_URL\" \"$@\"; }\n";
 
-    /** Fails at the first command that does. */
-    void run(String script, Map<String, String> variables) throws IOException, InterruptedException {
+    /** Returns the standard output. Fails at the first command that does. */
+    String run(String script, Map<String, String> variables) throws IOException, InterruptedException {
         var output = Files.createTempFile(directory, "aws", ".out");
+        var errors = Files.createTempFile(directory, "aws", ".err");
         var builder = new ProcessBuilder("bash", "-eux", "-c", WITH_ENDPOINT + script)
                 .directory(directory.toFile())
-                .redirectErrorStream(true)
+                .redirectError(errors.toFile())
                 .redirectOutput(output.toFile());
         var environment = ChildEnvironment.clean(builder);
         environment.putAll(Map.of(
@@ -32,6 +33,8 @@ record AwsShell(URI endpoint, Path directory) {
                 "AWS_PAGER", ""));
         environment.putAll(variables);
         var code = builder.start().waitFor();
-        assertThat(code).as(Files.readString(output)).isZero();
+        var text = Files.readString(output);
+        assertThat(code).as(text + Files.readString(errors)).isZero();
+        return text;
     }
 }

@@ -10,6 +10,7 @@ import io.genericark.testing.ChildEnvironment;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,10 @@ final class TerraformOnMoto implements AutoCloseable {
                 .isTrue();
     }
 
+    URI endpoint() {
+        return URI.create("http://127.0.0.1:" + port);
+    }
+
     private boolean accepts() throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
@@ -81,7 +86,7 @@ final class TerraformOnMoto implements AutoCloseable {
     }
 
     private void confine(Map<String, String> environment) {
-        var endpoint = "http://127.0.0.1:" + port;
+        var endpoint = endpoint().toString();
         var empty = directory.resolve("empty").toString();
         environment.keySet().removeIf(name -> name.startsWith("TF_"));
         environment.putAll(Map.of(
