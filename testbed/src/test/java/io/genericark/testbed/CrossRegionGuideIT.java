@@ -89,7 +89,7 @@ class CrossRegionGuideIT {
                         sim.imds(instance.id()).endpoint());
             }
             var routes = new HashMap<NodeId, Optional<NodeId>>();
-            var _ = router.scheduleWithFixedDelay(() -> route(machines, routes), 0, 50, TimeUnit.MILLISECONDS);
+            var routing = router.scheduleWithFixedDelay(() -> route(machines, routes), 0, 50, TimeUnit.MILLISECONDS);
 
             run(machines, "### 2. The cluster", "Copy `/etc/ark/join.conf`");
             machines.must(A, "cp /etc/ark/join.conf " + machines.home(B));
@@ -110,6 +110,9 @@ class CrossRegionGuideIT {
             sim.faults().clear();
             run(machines, "After five minutes", "## Build the network by hand");
             assertClientsReach(A, sites);
+            if (routing.isDone()) {
+                throw new AssertionError("the router has failed", routing.exceptionNow());
+            }
         }
     }
 
