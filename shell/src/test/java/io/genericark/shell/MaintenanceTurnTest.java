@@ -5,7 +5,9 @@ import static io.genericark.shell.FakeCluster.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.admin.AdminReply;
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
 import io.genericark.core.command.Command.BeginLeave;
 import io.genericark.core.command.Command.Join;
 import io.genericark.core.command.Command.Leave;
@@ -18,6 +20,7 @@ import io.genericark.shell.session.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +120,7 @@ class MaintenanceTurnTest {
 
     @Test
     void aDrainedNodeTakesItsTurnAndStaysDrained() {
+        cluster.submit(new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>()));
         cluster.submit(new SetMode(B, NodeMode.STANDBY));
 
         var drained = ark(() -> {}, "node", "maintenance", "node-b", "on", "--wait", "1m");

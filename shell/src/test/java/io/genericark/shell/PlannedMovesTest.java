@@ -2,11 +2,13 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.session.Exit;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,8 +71,10 @@ class PlannedMovesTest extends WithWebService {
         assertThat(ark("node show node-a").out()).doesNotContain("drained");
     }
 
-    @Test
-    void drainRefusesToPushANeighbourOutOfService() {
+    @ParameterizedTest
+    @ValueSource(ints = {FormatLevels.NEWEST - 1, FormatLevels.NEWEST})
+    void drainRefusesToPushANeighbourOutOfService(int formatLevel) {
+        cluster.submit(new Command.FinishUpgrade(formatLevel, new TreeSet<>()));
         cluster.submit(new Command.CreateResource(Resource.of(new Tag("batch"), "dummy", "batch", new TreeMap<>())));
         ark("resource set batch --policy never-with=web");
         assertThat(ark("resource start batch").out()).contains("batch is in service on node-b");
@@ -78,7 +82,7 @@ class PlannedMovesTest extends WithWebService {
         var drained = ark("node drain node-a --yes");
 
         assertThat(drained.code()).isEqualTo(Exit.REFUSED.code());
-        assertThat(drained.err()).contains("web would not move from node-a", "no node could take batch any more");
+        assertThat(drained.err()).containsAnyOf("no node could take batch any more", "this stops batch");
         assertThat(owner()).isEqualTo("node-a");
     }
 

@@ -183,14 +183,21 @@ class PackageScriptsTest {
     }
 
     @Test
-    void aDrainedNodeOutOfTurnStaysAsItIs() throws Exception {
+    void aDrainedNodeOutOfTurnKeepsWhatItStillRuns() throws Exception {
         write("mode", "standby");
         turn = "exit 6";
 
-        assertThat(run("before-restart ark.service", YES).err())
-                .contains(ALL_STOP)
-                .doesNotContain("keep running");
-        assertThat(calls()).doesNotContain(MAINTENANCE + " --socket");
+        assertThat(run("before-restart ark.service", YES).err()).contains(ALL_STOP, "keep running");
+        assertThat(calls()).containsSubsequence(MAINTENANCE + " --wait 2m", MAINTENANCE + " --socket");
+    }
+
+    @Test
+    void theMaintenanceOfADrainedNodeEndsAfterItsRestart() throws Exception {
+        write("mode", "standby");
+
+        run("restart", YES);
+
+        assertThat(calls()).containsSubsequence(MAINTENANCE, STOP, START, "node maintenance node-a off");
     }
 
     @Test

@@ -43,7 +43,7 @@ final class StartsWhereItRan implements Invariant {
                     && world.database == null
                     && !RunsBesideWhatItMay.binds(after, tag)
                     && !placement.failedOn().containsKey(home)
-                    && Candidates.inability(after, Hierarchies.of(after, tag), home) == null) {
+                    && Candidates.obstacleOnRequest(after, Hierarchies.of(after, tag), home) == null) {
                 throw new Violation(
                         this,
                         world,
