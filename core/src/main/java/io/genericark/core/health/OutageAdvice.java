@@ -103,20 +103,22 @@ public final class OutageAdvice {
         var leader = ColocationConstraints.missing(state, hierarchy, node);
         if (leader.isPresent()) {
             return state.anyWanted(Hierarchies.of(state, leader.get()))
-                    ? move(state, leader.get(), node)
+                    ? move(state, hierarchy, node, leader.get(), node)
                     : leader.map(Remedies::start);
         }
         return ColocationConstraints.inTheWay(state, hierarchy, node)
                 .flatMap(other -> state.nodes().keySet().stream()
                         .filter(to -> !to.equals(node))
-                        .flatMap(to -> move(state, other, to).stream())
+                        .flatMap(to -> move(state, hierarchy, node, other, to).stream())
                         .findFirst());
     }
 
-    /** The next step of moving a running service to this node; empty if that node cannot take it. */
-    private static Optional<Remedy> move(ClusterState state, Tag tag, NodeId to) {
+    /** The next step of moving a running neighbour, so that the hierarchy can run on the node; empty if that move would not help. */
+    private static Optional<Remedy> move(ClusterState state, Hierarchy hierarchy, NodeId node, Tag tag, NodeId to) {
+        var neighbour = Hierarchies.of(state, tag);
         if (state.placementOf(tag).phase() != Phase.PLACED
-                || !Candidates.isAbleInAnyMode(state, Hierarchies.of(state, tag), to)) {
+                || !Candidates.isAbleInAnyMode(state, neighbour, to)
+                || !ColocationConstraints.wouldMakeRoom(state, hierarchy, node, neighbour, state.node(to))) {
             return Optional.empty();
         }
         return Optional.of(

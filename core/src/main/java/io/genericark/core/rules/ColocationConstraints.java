@@ -207,6 +207,15 @@ public final class ColocationConstraints {
         return stranded;
     }
 
+    /** Whether the move of another hierarchy would let this one run on the node, and leave no third one without a node. */
+    public static boolean wouldMakeRoom(
+            ClusterState state, Hierarchy hierarchy, NodeId node, Hierarchy other, ClusterNode to) {
+        var trial = new ClusterTransaction(state, state.index(), 0, Safeguard.ALL);
+        trial.placement(other, p -> p.placed(to.id(), to.incarnation(), p.epoch(), p.cause(), 0));
+        return obstacle(trial.state(), hierarchy, node) == null
+                && stranded(state, other, to).isEmpty();
+    }
+
     /** Whether the hierarchy runs only beside another one, which is still to run on this node. */
     static boolean followsOnNode(ClusterState state, Hierarchy hierarchy, NodeId node) {
         var leaders = binding(state, hierarchy, Colocation::onlyWith);

@@ -1,10 +1,12 @@
 package io.genericark.simulation;
 
 import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.command.Command;
 import io.genericark.core.health.ClusterProblems;
+import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.Problem;
 import io.genericark.core.node.Activity;
 import io.genericark.core.resource.Resource;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Once the faults have healed, does only what the status advises, and nothing that is not true: the cluster must become ok, with every wanted
@@ -57,8 +60,7 @@ final class AdvisedOperator implements Invariant {
                 return;
             } else {
                 var lasting = earlier;
-                follow(problems.stream()
-                        .filter(problem -> lasting.contains(problem.key()))
+                follow(Stream.concat(problems.stream().filter(problem -> lasting.contains(problem.key())), refusals())
                         .toList());
             }
             earlier.stream().filter(key -> !keys(problems).contains(key)).forEach(solved::add);
@@ -119,6 +121,14 @@ final class AdvisedOperator implements Invariant {
                                     || Maintenance.includes(state, Hierarchies.of(state, tag), owner));
                 })
                 .toList();
+    }
+
+    /** The status has a refused switchover only as a note, because its command has printed the advice. */
+    private Stream<Problem> refusals() {
+        var state = world.log.newest();
+        return Hierarchies.all(state).stream()
+                .flatMap(hierarchy -> HealthProblems.planned(state, hierarchy).stream())
+                .filter(problem -> problem.severity() == Severity.INFO);
     }
 
     private void follow(List<Problem> problems) {

@@ -41,7 +41,7 @@ final class CombinedPlan {
                 1,
                 2 + chance.below(2),
                 store ? Timing.STORE : chance.pick(List.of(Timing.DEFAULT, Timing.DEFAULT, Timing.FAST)),
-                60_000,
+                seed < UnfinishedOperations.FIRST_SEED ? 60_000 : 30_000,
                 chance.pick(List.of(4_000L, 10_000L, 20_000L)),
                 weights,
                 chance.pick(List.of(0, 0, 0, 10_000)),

@@ -74,7 +74,7 @@ final class UnfinishedOperations {
     }
 
     private void next() {
-        world.agenda.in(chance.millis(4_000, 25_000), () -> {
+        world.agenda.in(chance.millis(3_000, 14_000), () -> {
             if (!world.isCalm()) {
                 begin();
                 world.agenda.in(chance.mostlyShort(1, 4_000), this::begin);

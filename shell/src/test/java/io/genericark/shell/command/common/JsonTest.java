@@ -23,8 +23,9 @@ class JsonTest {
     @Test
     void aDiagnosticIsThreeFields() {
         assertThat(Json.document("f", ProblemRow.of("a", FULL)))
-                .isEqualTo("{\"format\":\"f\",\"severity\":\"WARNING\",\"subject\":\"a\","
-                        + "\"text\":\"the disk is full: 0 % is left\",\"next\":\"df -h\",\"number\":\"\"}");
+                .isEqualTo(
+                        "{\"format\":\"f\",\"severity\":\"WARNING\",\"subject\":\"a\","
+                                + "\"text\":\"the disk is full: 0 % is left\",\"next\":\"df -h\",\"commands\":[],\"number\":\"\"}");
         assertThat(Json.document("f", new LintFinding("web.js", 3, FULL)))
                 .isEqualTo("{\"format\":\"f\",\"severity\":\"WARNING\",\"file\":\"web.js\",\"line\":3,"
                         + "\"text\":\"the disk is full: 0 % is left\",\"next\":\"df -h\"}");
