@@ -8,19 +8,23 @@ LIMITS = {'max_connections': 'max_connections', 'max_worker_processes': 'max_wor
 
 LIMIT_NAMES = ', '.join(f"'{name}'" for name in LIMITS)
 
+LEAST_SENDERS = 10  # the kit raises a lower max_wal_senders to this
+
 # Prints what the program $1 reads from the configuration $3 of the data $2, for each further argument.
 CONFIGURED = r'''postgres=$1 data=$2 config=$3; shift 3
 for name; do echo "$name: $("$postgres" -C "$name" -D "$data" -c "config_file=$config")"; done'''
 
 # The settings that the files have changed, and whether the kit has raised each. Reading pg_file_settings updates pending_restart in
-# this session, so no reload is needed. It cannot see through what the kit overrides: wal_level, and a raised limit.
+# this session, so no reload is needed. It cannot see through what the kit overrides: wal_level, max_wal_senders, and a raised limit.
 PENDING = f"""with files as materialized (select * from pg_file_settings where sourcefile <> current_setting('config_file'))
   select json_object_agg(name, raised) from pg_settings as own,
     lateral (select source = 'command line' and name in ({LIMIT_NAMES}) as raised, coalesce(
       (select lower(setting) from files where lower(name) = own.name order by seqno desc limit 1), boot_val) as configured) as file
   where (select count(*) from files) >= 0 and context = 'postmaster' and source <> 'override' and case
     when name = 'wal_level' then (configured = 'logical') <> (setting = 'logical')
-    when raised then configured <> setting else pending_restart end"""
+    when raised then configured <> setting
+    when name = 'max_wal_senders' then pending_restart or configured <> setting and not (setting = '{LEAST_SENDERS}' and configured ~ '^[0-9]$')
+    else pending_restart end"""
 
 
 def shortfall(control: dict[str, str], limits: dict[str, str]) -> dict[str, str]:

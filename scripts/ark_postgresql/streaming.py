@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 
-from ark_postgresql.restart import CONFIGURED, LIMIT_NAMES, LIMITS, PENDING, shortfall
+from ark_postgresql.restart import CONFIGURED, LEAST_SENDERS, LIMIT_NAMES, LIMITS, PENDING, shortfall
 from ark_postgresql.server import END, Server, control_values, quoted
 from ark_postgresql.slots import STANDBY_SLOTS
 
@@ -57,7 +57,7 @@ STATUS = f"""select json_build_object('in_recovery', pg_is_in_recovery(), 'synch
   'limits', (select json_object_agg(name, current_setting(name)) from unnest(array[{LIMIT_NAMES}]) as name),
   'unused_slots', ({STANDBY_SLOTS}),
   'fixed', (select json_object_agg(name, current_setting(name))
-            from unnest(array['wal_level', 'hot_standby', 'recovery_target_timeline']) as name),
+            from unnest(array['wal_level', 'max_wal_senders', 'hot_standby', 'recovery_target_timeline']) as name),
   'settings', (select json_object_agg(name, json_build_array(setting, coalesce(sourcefile, ''), context))
                from pg_settings where name in (%s)))"""
 
@@ -193,17 +193,22 @@ class Streaming(Server):
 
     def configure(self, **more: str) -> None:
         if 'wal_level' not in more:
-            level = self.run('postgres', '-C', 'wal_level', '-D', self.data, '-c', f'config_file={self.users_config()}').stdout
-            more['wal_level'] = 'logical' if level.strip() == 'logical' else 'replica'
-        super().configure(max_wal_senders='10', **more)
+            own = self.configured(self.users_config(), 'wal_level', 'max_wal_senders')
+            more['wal_level'] = 'logical' if own['wal_level'] == 'logical' else 'replica'
+            more['max_wal_senders'] = str(max(int(own['max_wal_senders'] or 0), LEAST_SENDERS))
+        super().configure(**more)
         self.write_password()
+
+    def configured(self, config: str, *names: str) -> dict[str, str]:
+        """What a start with this file would use. The values are empty if PostgreSQL refuses the file."""
+        answer = self.as_user('sh', '-c', CONFIGURED, 'sh', self.program('postgres'), self.data, config, *names)
+        return control_values(self.must('read the configuration', answer))
 
     def raised_limits(self, settings: dict[str, str]) -> dict[str, str]:
         """A hot standby does not start below the limits of its primary. The command line overrides ALTER SYSTEM, too."""
         if settings.get('hot_standby') == 'off' or not self.ctx.exists(self.signal):
             return {}
-        configured = self.as_user('sh', '-c', CONFIGURED, 'sh', self.program('postgres'), self.data, self.config, *LIMITS)
-        return shortfall(self.control(), control_values(self.must('read the configuration', configured)))
+        return shortfall(self.control(), self.configured(self.config, *LIMITS))
 
     def has_standbys_as(self, user: str) -> bool:
         return user == self.peer_user

@@ -67,6 +67,33 @@ class PostgresqlUpkeepTest extends PostgresqlCopies {
     }
 
     @Test
+    void maxWalSendersIsTheAdministratorsValueAndAtLeastTen() throws Exception {
+        settings += "max_wal_senders = 1\n";
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a, b);
+        assertThat(a.ask("show max_wal_senders")).isEqualTo("10");
+        assertThat(kit.quickCheck(a.context())).isEqualTo(Health.healthy());
+
+        for (Node node : nodes) {
+            node.configure("max_wal_senders = 24");
+        }
+        waitFor(a, b); // writes the kit's file again
+        assertThat(kit.quickCheck(a.context()).toString()).contains("await a restart: max_wal_senders.");
+        assertThat(b.restart().warnings()).isEmpty();
+        assertThat(b.ask("show max_wal_senders")).isEqualTo("24");
+
+        kit.remove(a.context());
+        promote(b);
+        assertThat(a.follow().warnings()).isEmpty();
+        assertThat(kit.quickCheck(b.context())).isEqualTo(Health.healthy());
+        assertReplicates(b, a);
+
+        b.configure("max_wal_senders = 1");
+        assertThat(kit.quickCheck(b.context()).toString()).contains("await a restart: max_wal_senders.");
+    }
+
+    @Test
     void aStandbyThatHasPausedForThePrimarysHigherLimitIsRestartedWithIt() throws Exception {
         Node a = new Node("node-a");
         Node b = new Node("node-b");
