@@ -31,6 +31,12 @@ class PostgresqlGuideIT {
     private static final String HAPROXY = "/usr/sbin/haproxy";
     private static final Tag PG = new Tag("pg");
 
+    /** The machines share this one's packages and have no network for apt, so it only resolves them. The mount is the node's own. */
+    private static final String BEFORE_INSTALLING = """
+            cp -a /etc/postgresql-common /run/etc; mount --bind /run/etc /etc/postgresql-common
+            apt-get() { command apt-get --simulate "$@"; }
+            """;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root = Path.of("");
 
@@ -112,6 +118,13 @@ class PostgresqlGuideIT {
                     System.getProperty("ark.newerPostgresql"), PostgresServers.PROGRAMS.toString());
             var upgrade = new PageCommands(guide.text().replace("/usr/lib/postgresql/18/bin", newer));
             replaceData(cluster, upgrade.between("## Upgrade PostgreSQL", "\n## "), "bin-directory=" + newer);
+            var last = upgrade.between("Rebuild the planner's", "\n## ").blocks();
+            cluster.run(A, last.get(0).user(), last.get(0).text());
+            assertThat(sql(cluster, VIP, 5432, "select count(*) from pg_stats where tablename = 't'"))
+                    .isEqualTo("1");
+            if (Path.of(newer).equals(PostgresServers.PROGRAMS)) { // Debian's pgBackRest knows no later version
+                cluster.run(A, last.get(1).user(), last.get(1).text());
+            }
             for (var node : ScriptCluster.NODES) {
                 assertThat(sql(cluster, NamespaceCluster.address(node), 5432, "select n from t"))
                         .isEqualTo("2");
@@ -195,6 +208,13 @@ class PostgresqlGuideIT {
 
     /** Returns the commands that it took. */
     private List<String> setUp(NamespaceCluster cluster) throws Exception {
+        var install = PageCommands.of(GUIDE)
+                .between("## Set up", "On Red Hat")
+                .blocks()
+                .getFirst();
+        for (var node : ScriptCluster.NODES) {
+            cluster.run(node, install.user(), BEFORE_INSTALLING + install.text());
+        }
         var commands = follow(cluster, "Then, on any node:", "The kit creates the database");
         awaitReplicas(cluster);
         for (var node : ScriptCluster.NODES) {
