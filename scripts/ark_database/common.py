@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from ark import Context, ExecResult, Finding, HealthWords
 
 # Replaces the file $1 with the input, in one step.
-WRITE = 'new=$(mktemp "$1.XXXXXX"); cat > "$new"; chmod 644 "$new"; sync "$new"; mv -fT "$new" "$1"'
+WRITE = '(umask 022; exec cat > "$1.$$"); sync "$1.$$"; mv -fT "$1.$$" "$1"'
 
 # Ends with 3 if this user can neither write next to $1 nor replace a directory above it.
 OUT_OF_REACH = r'''

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import json
 
-from ark_database.common import health, healthy
+from ark_database.common import WRITE, health, healthy
 from ark_postgresql.access import Access
 from ark_postgresql.history import HISTORY, TERM, History, Terms, terms_text
-from ark_postgresql.replicated import Disk
+from ark_postgresql.replicated import RESET, Disk
 from ark_postgresql.senders import BY_SLOT, NAMING_IN_FORCE, SENDERS, Senders, outsider_warning
 from ark_postgresql.server import quoted, row_of
 from ark_postgresql.slots import LOCAL_SLOTS, UNUSED_SLOT, slot
@@ -36,9 +36,11 @@ PRIMARY = f"""select json_build_object('names', current_setting('synchronous_sta
   'history', pg_read_file('pg_wal/' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) || '.history', 0, 1 << 24, true),
   'offset', pg_current_wal_flush_lsn() - '0/0')"""
 
-# Before a promotion: appends the line $2 to the history file $1, and creates the file $3.
+# Before a promotion, in one call because clients wait: removes from the file $1 what ALTER SYSTEM must not decide, writes the input to
+# the file $2, appends the line $4 to the history file $3, and creates the file $5.
 # PostgreSQL begins the next history file with the text of the present one, unless the archive has that file.
-PREPARE = r'''printf '%s\n' "$2" >> "$1"; : > "$3"'''
+PREPARE = rf'''reset() {{ {RESET}; }}; write() {{ {WRITE}; }}
+reset "$1" 'synchronous_standby_names|primary_conninfo'; write "$2"; printf '%s\n' "$4" >> "$3"; : > "$5"'''
 
 CAUGHT_UP_BYTES = 16 << 20
 
@@ -93,10 +95,9 @@ class Primary(Access):
         self.ctx.gate()
         if not standby:
             self.prepare_start()
-        self.reset_settings('synchronous_standby_names|primary_conninfo')  # ALTER SYSTEM must not decide these
-        self.write(self.terms_file, terms)
-        self.must('record the term', self.as_user('sh', '-ec', PREPARE, 'sh', self.history_file(disk.history.timeline),
-                                                  f'{TERM}{self.cluster.term}', self.claim))
+        self.must('prepare the promotion', self.as_user(
+            'sh', '-ec', PREPARE, 'sh', f'{self.data}/postgresql.auto.conf', self.terms_file, self.history_file(disk.history.timeline),
+            f'{TERM}{self.cluster.term}', self.claim, text=terms))
         if self.acknowledgers():
             self.delete(self.alone)
         if not standby:

@@ -154,10 +154,8 @@ class Replicated(Repairable):
     def prepare_start(self) -> None:
         """Of a standby. A recovery target that a restored backup has left would stop its replay."""
         self.demote()
-        self.reset_settings(r'recovery_target\w*')
-
-    def reset_settings(self, names: str) -> None:
-        self.must(f'change {self.data}/postgresql.auto.conf', self.as_user('sh', '-ec', RESET, 'sh', f'{self.data}/postgresql.auto.conf', names))
+        altered = f'{self.data}/postgresql.auto.conf'
+        self.must(f'change {altered}', self.as_user('sh', '-ec', RESET, 'sh', altered, r'recovery_target\w*'))
 
     def refuse_unfinished_recovery(self) -> None:
         """Before anything is stopped or changed: an administrator may be running that recovery."""

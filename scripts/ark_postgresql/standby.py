@@ -62,7 +62,8 @@ class Standby(Access):
             status = None
         theirs = self.attach(primary)  # while this fails, a standby that has lost its connection goes on trying by itself
         self.source = None
-        status = self.stop_receiving(status)
+        if status:
+            status = self.stop_receiving(status)
         if self.cluster.rebuild or not self.initialised() or self.ctx.exists(self.rewinding):
             self.halt()
             self.copy(primary, replace=self.cluster.rebuild or self.ctx.exists(self.rewinding))
