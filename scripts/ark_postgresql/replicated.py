@@ -6,7 +6,7 @@ commit waits for. The servers reach each other as the role ark_replicator.
 
 from __future__ import annotations
 
-from ark_database.common import last_line
+from ark_database.common import WRITE, last_line
 from ark_postgresql.history import History, Terms
 from ark_postgresql.repair import Repairable
 from ark_postgresql.senders import BY_SLOT, NAMING, ROLE
@@ -32,6 +32,10 @@ SURVEY = r'''"$2" -D "$1"
 echo ====; ls "$1/pg_wal/"
 echo ====; [ ! -e "$3" ] || cat "$3"
 echo ====; for last in "$1"/pg_wal/????????.history; do :; done; [ ! -e "$last" ] || cat "$last"'''
+
+# Empties primary_conninfo in the kit's file $1. Fails if it is empty already.
+DISCONNECT = rf'''grep -q "^primary_conninfo = '[^']" "$1"
+text=$(sed "/^primary_conninfo = /s/'.*/''/" "$1"); printf '%s\n' "$text" | {{ {WRITE}; }}'''
 
 # Removes the settings whose names match $2 from the file $1.
 RESET = r'''names="^[[:space:]]*($2)\>"
@@ -125,8 +129,18 @@ class Replicated(Repairable):
         self.refuse_unfinished_recovery()
         self.require_config()
         self.let_go()
+        self.disconnect()
         standby = self.stop_receiving(self.running())
         return self.whole_copy(standby).position() if self.initialised() else 'empty'
+
+    def disconnect(self) -> None:
+        """Saves stop_receiving its first query while clients wait. That still checks the result, and does the work if this has failed."""
+        pids = self.postmasters(self.user) if self.ctx.exists(self.replicated) else []
+        if pids:
+            self.ctx.gate()
+            if self.as_user('sh', '-ec', DISCONNECT, 'sh', self.config).ok:
+                for pid in pids:
+                    self.ctx.kill(pid, 'HUP')
 
     def stop_receiving(self, status: Status | None) -> Status | None:
         """The status of a standby that keeps running; None if the server had to be stopped."""
