@@ -212,9 +212,7 @@ class PostgresqlGuideIT {
                 .between("## Set up", "On Red Hat")
                 .blocks()
                 .getFirst();
-        for (var node : ScriptCluster.NODES) {
-            cluster.run(node, install.user(), BEFORE_INSTALLING + install.text());
-        }
+        cluster.run(A, install.user(), BEFORE_INSTALLING + install.text()); // all machines have the same packages
         var commands = follow(cluster, "Then, on any node:", "The kit creates the database");
         awaitReplicas(cluster);
         for (var node : ScriptCluster.NODES) {
