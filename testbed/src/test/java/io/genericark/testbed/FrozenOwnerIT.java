@@ -95,7 +95,7 @@ class FrozenOwnerIT {
             return state.statusOf(WEB, node).state() == ResourceState.ISP
                     || state.placementOf(WEB).failedOn().containsKey(node);
         });
-        assertThat(owner.log().lines()).noneMatch(line -> line.contains("has it already"));
+        assertThat(owner.log().lines()).noneMatch(line -> line.contains("restore of vip failed"));
         assertThat(owner.snapshot().state().placementOf(WEB).owner()).isEqualTo(node);
     }
 

@@ -61,6 +61,11 @@ public record Advice(Message text, List<List<Remedy>> options) {
                         .toArray());
     }
 
+    /** True if it leaves the work to the cluster. */
+    public boolean isOnlyToLook() {
+        return options.stream().flatMap(List::stream).allMatch(Remedy.Inspection.class::isInstance);
+    }
+
     /** The command lines that can be typed as they are. */
     public List<String> commands() {
         return options.stream()

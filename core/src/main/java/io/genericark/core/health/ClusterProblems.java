@@ -11,8 +11,11 @@ import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
+import io.genericark.core.placement.Phase;
+import io.genericark.core.rules.Maintenance;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.Limit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,14 +71,14 @@ public final class ClusterProblems {
         Stream.concat(machines(), HealthProblems.of(view))
                 .filter(each -> each.severity() != Severity.INFO)
                 .forEach(found::add);
-        found.addAll(ServiceProblems.of(view, local.notes()));
+        ServiceProblems.of(view, local.notes()).forEach(this::ofResource);
         TrackingProblems.of(state).forEach(found::add);
         found.addAll(StandbyProblems.of(state));
         StorageProblems.missingDependencies(state)
                 .filter(each -> each.severity() != Severity.INFO)
                 .forEach(found::add);
         state.data().keySet().forEach(this::data);
-        found.addAll(ReplicationProblems.of(state));
+        ReplicationProblems.of(state).forEach(this::ofResource);
         state.preflights()
                 .problems()
                 .forEach((tag, nodes) -> nodes.forEach(
@@ -84,6 +87,25 @@ public final class ClusterProblems {
         DrillProblems.of(state).forEach(found::add);
         Stream.of(Limit.values()).forEach(this::limit);
         return List.copyOf(found);
+    }
+
+    /** What the cluster would solve by itself lasts as long as the maintenance of its service. A start under way is not held. */
+    private void ofResource(Problem problem) {
+        var tag = new Tag(problem.subject());
+        var placement = state.placementOf(tag);
+        var owner = placement.owner();
+        var isUnderWay = problem.kind() == Kind.OUTAGE && problem.severity() == Severity.WARNING;
+        var isHeld = owner != null
+                && placement.phase() == Phase.PLACED
+                && !isUnderWay
+                && problem.advice().isOnlyToLook()
+                && Maintenance.includes(state, Hierarchies.of(state, tag), owner);
+        found.add(
+                isHeld
+                        ? problem.advising(Advice.steps(
+                                "nothing is recovered or moved during the maintenance; to end it: {}",
+                                Maintenance.end(state, Hierarchies.of(state, tag), state.node(owner))))
+                        : problem);
     }
 
     /** Only an earlier version can have accepted this. */
@@ -172,7 +194,7 @@ public final class ClusterProblems {
                                 Remedies.start(tag));
                 var next = copy == null || copy.next().isEmpty() ? usual : Advice.inWords(Message.of(copy.next()));
                 var why = Message.unstructured(copy == null ? "no check has reported it" : copy.why());
-                found.add(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, next)
+                ofResource(Problem.warning(Kind.FINDING, "data " + tag + " " + node, tag, what, next)
                         .because(why));
             }
         }

@@ -53,6 +53,10 @@ public record Problem(
         return new Problem(kind, key, severity, subject, what, reason, advice);
     }
 
+    Problem advising(Advice other) {
+        return new Problem(kind, key, severity, subject, what, why, other);
+    }
+
     /** What to do; may be empty. */
     public Message next() {
         return advice.text();

@@ -106,6 +106,10 @@ public final class ReleaseProblems {
     }
 
     private static Advice next(ClusterState state, NodeId owner, Tag tag) {
+        if (state.placementOf(tag).phase() == Phase.PLACED
+                && Objects.requireNonNull(state.resources().get(tag)).wanted()) {
+            return Advice.of(Remedies.why(tag)); // its owner is taking it back into service
+        }
         var onward = ReleaseAdvice.blocked(state.node(owner), tag);
         return wayBack(state, owner, tag)
                 .map(back -> Advice.choice("{}; or put it back in service on {}: {}", onward, owner, back))

@@ -3,7 +3,6 @@ package io.genericark.core.health;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
-import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
@@ -186,38 +185,24 @@ public final class ServiceProblems {
             case ISU -> {
                 var what = Message.of("{} is in service with a warning on {}", tag, owner);
                 var next = Diagnostic.hasAdvice(note.text()) ? Advice.NONE : check;
-                yield Problem.warning(Kind.FINDING, "resource " + tag, tag, what, orEndOfMaintenance(next, tag, owner));
+                yield Problem.warning(Kind.FINDING, "resource " + tag, tag, what, next);
             }
             case OSF -> {
+                if (!Objects.requireNonNull(state.resources().get(tag)).wanted()) {
+                    yield null; // it is to be out of service, and nothing blocks that
+                }
                 var what = Message.of("{} has failed on {}", tag, owner);
-                yield Problem.error(
-                        Kind.OUTAGE,
-                        "failed " + tag,
-                        tag,
-                        what,
-                        orEndOfMaintenance(Advice.of(Remedies.why(tag)), tag, owner));
+                yield Problem.error(Kind.OUTAGE, "failed " + tag, tag, what, Advice.of(Remedies.why(tag)));
             }
             case ILLSTATE -> {
                 var what = Message.of("the state of {} is unknown on {}", tag, owner);
-                yield Problem.error(Kind.STATE, "unknown " + tag, tag, what, orEndOfMaintenance(check, tag, owner));
+                yield Problem.error(Kind.STATE, "unknown " + tag, tag, what, check);
             }
             case ISP, OSU -> null; // as it should be, or a problem of its hierarchy
         };
         if (problem != null) {
             found.add(problem.because(note));
         }
-    }
-
-    /** The cluster does nothing about a resource while its service is in maintenance. */
-    private Advice orEndOfMaintenance(Advice usual, Tag tag, NodeId owner) {
-        var hierarchy = Hierarchies.of(state, tag);
-        if (!Maintenance.includes(state, hierarchy, owner)
-                || state.placementOf(tag).phase() != Phase.PLACED) {
-            return usual;
-        }
-        return Advice.steps(
-                "nothing is recovered or moved during the maintenance; to end it: {}",
-                Maintenance.end(state, hierarchy, state.node(owner)));
     }
 
     static Stream<Problem> notes(ClusterState state) {

@@ -167,7 +167,7 @@ public final class PlacementScheduler {
         }
         var target = Drains.target(tx, hierarchy);
         if (target.isEmpty()) {
-            return makesWay(tx, hierarchy, owner.id())
+            return (!Maintenance.includes(tx, hierarchy, owner.id()) && makesWay(tx, hierarchy, owner.id()))
                     || PlannedMoves.isRefusedWhileDown(tx, hierarchy)
                     || PlannedMoves.isRefused(tx, hierarchy, Kind.STANDBY);
         }

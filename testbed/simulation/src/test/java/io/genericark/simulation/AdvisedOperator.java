@@ -1,5 +1,6 @@
 package io.genericark.simulation;
 
+import io.genericark.codec.FormatLevels;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,8 @@ final class AdvisedOperator implements Invariant {
     }
 
     private void play() {
+        world.submit(
+                new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>())); // earlier levels lack some ways out
         var earlier = Set.<String>of();
         for (var round = 0; round < MOST_ROUNDS; round++) {
             world.until(world.agenda.now() + PAUSE_NANOS);

@@ -1,8 +1,9 @@
 package io.genericark.simulation;
 
+import io.genericark.core.Pass;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
-import io.genericark.core.machine.ClusterMachine;
+import io.genericark.core.machine.WithoutSafeguards;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Elections;
@@ -32,7 +33,7 @@ final class DrainStrandsNothing implements Invariant {
                 || !stopped.stream().allMatch(hierarchy -> isDrained(command, after, hierarchy))) {
             return;
         }
-        var end = finished(after);
+        var end = finished(world, after);
         for (var hierarchy : running) {
             if (end.placementOf(hierarchy.key()).phase() == Phase.OUT && !Elections.isInProgress(end, hierarchy)) {
                 throw new Violation(
@@ -59,7 +60,7 @@ final class DrainStrandsNothing implements Invariant {
                 && !state.isStopped();
     }
 
-    private static ClusterState finished(ClusterState start) {
+    private static ClusterState finished(World world, ClusterState start) {
         var state = start;
         for (var round = 0; round <= start.placements().size(); round++) {
             for (var hierarchy : Hierarchies.withPlacement(state, placement -> placement.phase() == Phase.RELEASING)) {
@@ -69,7 +70,12 @@ final class DrainStrandsNothing implements Invariant {
                         placement.incarnation(),
                         placement.epoch(),
                         hierarchy.key());
-                state = ClusterMachine.apply(state, state.index() + 1, new Submission(released, "simulation", 0))
+                state = WithoutSafeguards.apply(
+                                state,
+                                state.index() + 1,
+                                new Submission(released, "simulation", 0),
+                                world.rules(),
+                                Pass.NARROWED)
                         .state();
             }
         }

@@ -46,12 +46,14 @@ final class PlacedWhereKitsAre implements Invariant {
         }
     }
 
-    /** False when the owner stays the same: joined hierarchies, and those that were left running, get a new epoch without moving. */
+    /** False when the owner stays the same: joined hierarchies, and those that were left running or blocked, get a new epoch without moving. */
     private static boolean isMoved(ClusterState before, Hierarchy hierarchy, Placement placement) {
         return hierarchy.members().stream()
                 .map(before::placementOf)
                 .noneMatch(p -> (p.phase() == Phase.UNPROTECTED
-                                || (p.phase() == Phase.PLACED && p.incarnation() == placement.incarnation()))
+                                || ((p.phase() == Phase.PLACED
+                                                || !p.release().blocked().isEmpty())
+                                        && p.incarnation() == placement.incarnation()))
                         && Objects.equals(p.owner(), placement.owner()));
     }
 
