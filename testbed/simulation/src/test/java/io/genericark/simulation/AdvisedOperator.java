@@ -49,14 +49,16 @@ final class AdvisedOperator implements Invariant {
     }
 
     private void play() {
-        world.submit(
-                new Command.FinishUpgrade(FormatLevels.NEWEST, new TreeSet<>())); // earlier levels lack some ways out
+
         var earlier = Set.<String>of();
         for (var round = 0; round < MOST_ROUNDS; round++) {
             world.until(world.agenda.now() + PAUSE_NANOS);
             var problems = ClusterProblems.of(world.log.newest());
             if (!hasQuorum()) {
                 world.startAll(); // as ark cluster quorum advises
+            } else if (world.log.newest().formatLevel() < FormatLevels.NEWEST) {
+                ask(new Command.FinishUpgrade(
+                        FormatLevels.NEWEST, new TreeSet<>())); // earlier levels lack some ways out
             } else if (onlyDecisionsAreLeft(problems)
                     && keys(problems).equals(earlier)
                     && world.log.isQuiet()
@@ -174,14 +176,17 @@ final class AdvisedOperator implements Invariant {
 
     private void carryOut(Remedy remedy) {
         switch (remedy) {
-            case Remedy.Request request ->
-                world.machines().stream()
-                        .filter(machine -> machine.isUp() && world.log.reaches(machine.id))
-                        .findFirst()
-                        .ifPresent(at -> world.log.propose(at.id, request.command()));
+            case Remedy.Request request -> ask(request.command());
             case Remedy.Work work -> carryOut(work);
             case Remedy.Inspection _, Remedy.Decision _ -> {}
         }
+    }
+
+    private void ask(Command command) {
+        world.machines().stream()
+                .filter(machine -> machine.isUp() && world.log.reaches(machine.id))
+                .findFirst()
+                .ifPresent(at -> world.log.propose(at.id, command));
     }
 
     private void carryOut(Remedy.Work work) {

@@ -26,7 +26,11 @@ final class DrainStrandsNothing implements Invariant {
                 .filter(hierarchy -> after.placementOf(hierarchy.key()).phase() != Phase.PLACED)
                 .toList();
         var isQuiet = running.size()
-                == Hierarchies.all(before).stream().filter(before::anyWanted).count();
+                        == Hierarchies.all(before).stream()
+                                .filter(before::anyWanted)
+                                .count()
+                && Hierarchies.withPlacement(before, placement -> placement.phase() == Phase.RELEASING)
+                        .isEmpty();
         if (!isQuiet
                 || stopped.isEmpty()
                 || !before.has(Feature.SAFE_DRAINS)

@@ -27,7 +27,7 @@ final class MembershipChanger {
     }
 
     void start() {
-        if (world.isCombined()) {
+        if (world.isCombined() && world.database == null) { // the simulated database keeps its members
             next();
             carryOut();
         }
