@@ -6,7 +6,9 @@ import io.genericark.core.Tag;
 import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.kit.KitOverride;
+import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.FailoverAnswer;
+import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.resource.Monitoring;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.NodeMode;
@@ -45,6 +47,13 @@ public final class Remedies {
 
     public static Remedy extend(Tag tag, NodeId node, int priority) {
         return request(new Command.Extend(tag, node, priority), "ark resource extend {} {}:{}", tag, node, priority);
+    }
+
+    public static Remedy blockAfterFailedStop(Tag tag, FailoverPolicy policy) {
+        return request(
+                new Command.SetFailover(tag, policy.with(FailedStop.BLOCK)),
+                "ark resource set {} --policy failed-stop=block",
+                tag);
     }
 
     public static Remedy switchover(Tag tag, NodeId to) {

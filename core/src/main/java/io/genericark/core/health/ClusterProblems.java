@@ -100,12 +100,7 @@ public final class ClusterProblems {
                 && !isUnderWay
                 && problem.advice().isOnlyToLook()
                 && Maintenance.includes(state, Hierarchies.of(state, tag), owner);
-        found.add(
-                isHeld
-                        ? problem.advising(Advice.steps(
-                                "nothing is recovered or moved during the maintenance; to end it: {}",
-                                Maintenance.end(state, Hierarchies.of(state, tag), state.node(owner))))
-                        : problem);
+        found.add(isHeld ? problem.advising(Maintenance.held(state, Hierarchies.of(state, tag), owner)) : problem);
     }
 
     /** Only an earlier version can have accepted this. */

@@ -4,11 +4,13 @@ import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
 import io.genericark.core.advice.Remedies;
 import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.FailedStops;
 import io.genericark.core.rules.Fences;
 import io.genericark.core.rules.FencingNeed;
 import io.genericark.core.state.ClusterState;
@@ -44,10 +46,28 @@ public final class FencingProblems {
                         next(view.state(), id)));
             }
         });
+        view.state()
+                .nodes()
+                .keySet()
+                .forEach(id -> FailedStops.cause(view.state(), id)
+                        .ifPresent(tag -> problems.add(failedStop(view.state(), id, tag))));
         checks(view.state(), fencing).stream()
                 .filter(each -> each.severity() != Severity.INFO)
                 .forEach(problems::add);
         return problems;
+    }
+
+    private static Problem failedStop(ClusterState state, NodeId id, Tag tag) {
+        var keep = Remedies.blockAfterFailedStop(tag, state.policies().rules().failoverOf(tag));
+        var first =
+                FailedStops.remaining(state, id).stream().map(Hierarchy::name).toList();
+        return Problem.warning(
+                        Kind.STATE,
+                        "shutdown " + id,
+                        id,
+                        FailedStops.announcement(id),
+                        Advice.steps("to call that off: {}", keep))
+                .because(first.isEmpty() ? Problem.NONE : Message.of("first {} must move away", Message.words(first)));
     }
 
     /** What the active nodes found when they checked whether they could shut the others down; INFO for what they could not check. */
@@ -98,6 +118,9 @@ public final class FencingProblems {
         if (!cause.equals(Problem.NONE)) {
             reasons.add(cause);
         }
+        if (FailedStops.isPending(state, id)) {
+            reasons.add(Message.of("the other nodes keep it out until it is shut down"));
+        }
         if (by != null) {
             reasons.add(Message.of("powered off by {}", by));
         } else if (fence != null
@@ -106,12 +129,14 @@ public final class FencingProblems {
                 && FencingNeed.of(state, id) == FencingNeed.NONE) {
             reasons.add(Message.of("it is not shut down, because no other node would start its services"));
         }
-        var next = by == null
-                ? Advice.choice(
-                        "{}; {}",
-                        Remedies.why(id),
-                        Remedies.work(Remedy.Task.START_NODE, id, "start ark or its machine again"))
-                : Advice.of(Remedies.work(Remedy.Task.START_NODE, id, "start the machine of {}", id));
+        var next = FailedStops.isPending(state, id)
+                ? Advice.of(Remedies.why(id))
+                : by == null
+                        ? Advice.choice(
+                                "{}; {}",
+                                Remedies.why(id),
+                                Remedies.work(Remedy.Task.START_NODE, id, "start ark or its machine again"))
+                        : Advice.of(Remedies.work(Remedy.Task.START_NODE, id, "start the machine of {}", id));
         return Problem.error(Kind.LOST_NODE, "lost " + id, id, Message.of("{} is lost", id), next)
                 .because(Message.joined(reasons));
     }

@@ -11,6 +11,7 @@ import io.genericark.core.advice.Remedy;
 import io.genericark.core.health.Problem.Kind;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.rules.BlockedReleases;
+import io.genericark.core.rules.FailedStops;
 import io.genericark.core.state.ClusterNode;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
@@ -33,11 +34,15 @@ public final class ReleaseProblems {
                 ? List.of()
                 : placement.release().blocked().entrySet().stream()
                         .map(e -> Problem.error(
-                                Kind.STATE,
-                                "blocked " + e.getKey(),
-                                e.getKey(),
-                                mayStillRun(owner, e.getKey(), e.getValue()),
-                                next(state, owner, e.getKey())))
+                                        Kind.STATE,
+                                        "blocked " + e.getKey(),
+                                        e.getKey(),
+                                        mayStillRun(owner, e.getKey(), e.getValue()),
+                                        next(state, owner, e.getKey()))
+                                .because(
+                                        FailedStops.isPending(state, owner)
+                                                ? FailedStops.announcement(owner)
+                                                : Problem.NONE))
                         .toList();
     }
 

@@ -3,6 +3,7 @@ package io.genericark.core.health;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
+import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.Tag;
 import io.genericark.core.advice.Advice;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Hierarchies that are not in service as requested, and resources that are not healthy. */
@@ -86,7 +88,7 @@ public final class ServiceProblems {
         } else if (placement.phase() == Phase.PLACED
                 && !view.inService(hierarchy, placement)
                 && !isAnyUnknown(hierarchy)
-                && !hasFailedInMaintenance(hierarchy, placement)) {
+                && failedInMaintenance(view, hierarchy).isEmpty()) {
             underWay(
                     "restoring",
                     name,
@@ -118,10 +120,31 @@ public final class ServiceProblems {
         return hierarchy.members().stream().anyMatch(tag -> view.stateOf(tag) == ResourceState.ILLSTATE);
     }
 
-    /** Nothing restores it then. */
-    private boolean hasFailedInMaintenance(Hierarchy hierarchy, Placement placement) {
-        return Maintenance.includes(state, hierarchy, Objects.requireNonNull(placement.owner()))
-                && hierarchy.members().stream().anyMatch(tag -> view.stateOf(tag) == ResourceState.OSF);
+    /** The first resource of the hierarchy that has failed while a maintenance keeps the cluster from reacting. */
+    public static Optional<Problem> failedInMaintenance(ClusterView view, Hierarchy hierarchy) {
+        var state = view.state();
+        var placement = state.placementOf(hierarchy.key());
+        var owner = placement.owner();
+        if (owner == null || placement.phase() != Phase.PLACED || !Maintenance.includes(state, hierarchy, owner)) {
+            return Optional.empty();
+        }
+        return hierarchy.restoreOrder().stream()
+                .filter(tag ->
+                        Objects.requireNonNull(state.resources().get(tag)).wanted()
+                                && view.stateOf(tag) == ResourceState.OSF)
+                .findFirst()
+                .map(tag -> failed(tag, owner)
+                        .because(state.statusOf(tag, owner).remark())
+                        .advising(Maintenance.held(state, hierarchy, owner)));
+    }
+
+    private static Problem failed(Tag tag, NodeId owner) {
+        return Problem.error(
+                Kind.OUTAGE,
+                "failed " + tag,
+                tag,
+                Message.of("{} has failed on {}", tag, owner),
+                Advice.of(Remedies.why(tag)));
     }
 
     private Message nowhere(Hierarchy hierarchy, Placement placement) {
@@ -191,8 +214,7 @@ public final class ServiceProblems {
                 if (!Objects.requireNonNull(state.resources().get(tag)).wanted()) {
                     yield null; // it is to be out of service, and nothing blocks that
                 }
-                var what = Message.of("{} has failed on {}", tag, owner);
-                yield Problem.error(Kind.OUTAGE, "failed " + tag, tag, what, Advice.of(Remedies.why(tag)));
+                yield failed(tag, owner);
             }
             case ILLSTATE -> {
                 var what = Message.of("the state of {} is unknown on {}", tag, owner);

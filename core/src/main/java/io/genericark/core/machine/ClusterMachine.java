@@ -93,9 +93,10 @@ public final class ClusterMachine {
                 tx.scope = SchedulingScope.afterReport(tx);
             }
             KitCommands.rememberServed(tx);
+            FailedStops.announce(tx);
             PlacementScheduler.settle(tx);
             ReplicationCommands.settle(tx);
-            FailedStops.announce(tx);
+
             DrillProgress.settle(tx, submission.command());
             ReportLimits.settle(tx);
             return new CommandResult(finished(tx, submission), tx.events(), null);

@@ -140,6 +140,10 @@ public record LocalResource(
         return new LocalResource(next, null, checkedNanos, checks, attempts, deep, excusedNanos, tracking);
     }
 
+    public LocalResource checkedAt(long now) {
+        return new LocalResource(state, running, now, streak, attempts, deep, excusedNanos, tracking);
+    }
+
     public LocalResource with(LastDeepCheck next) {
         return new LocalResource(state, running, checkedNanos, streak, attempts, next, excusedNanos, tracking);
     }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the node for a hierarchy. Nodes that can take it are ordered: unsuspected before suspected, the same kits before
+ * Chooses the node for a hierarchy. Nodes that can take it are ordered: unsuspected before suspected, those that are to be shut down last, the same kits before
  * unknown and different ones and before a kit-host that does not work, healthy before recovering before sick, those without a hierarchy that it avoids first,
  * then by the priority of the first root, then by name.
  */
@@ -40,6 +40,7 @@ public final class Candidates {
     /** The order in which nodes that can take the hierarchy are chosen. */
     public static Comparator<NodeId> bestFirst(ClusterState state, Hierarchy hierarchy) {
         return Comparator.<NodeId>comparingInt(n -> suspicions(state, n))
+                .thenComparing(n -> FailedStops.hasAny(state, n))
                 .thenComparing(n -> KitCompatibility.of(state, hierarchy, n).fit())
                 .thenComparing(n -> fitness(state, n))
                 .thenComparing(

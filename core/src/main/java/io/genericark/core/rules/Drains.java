@@ -53,11 +53,12 @@ public final class Drains {
         return !isTyped && !goesOn;
     }
 
-    /** Where a safe drain moves the hierarchy now. While it is down, no node is asked, so none that has refused is chosen. */
-    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy) {
+    /** Where the hierarchy can go now without stranding anything. While it is down, no node is asked, so none that has refused is chosen. */
+    static Optional<NodeId> target(ClusterTransaction tx, Hierarchy hierarchy, PlannedMove.Kind kind) {
         var state = tx.state();
         var placement = tx.placement(hierarchy);
-        var passedOver = new TreeSet<>(PlannedMoves.skipped(tx, hierarchy, PlannedMove.Kind.STANDBY));
+        var passedOver = new TreeSet<>(PlannedMoves.skipped(tx, hierarchy, kind));
+                passedOver.add(Objects.requireNonNull(placement.owner()));
         if (PlannedMoves.isRefusedWhileDown(tx, hierarchy)) {
             passedOver.addAll(
                     Objects.requireNonNull(placement.move()).refusals().keySet());
@@ -95,6 +96,7 @@ public final class Drains {
                         && tx.state().isCurrent(id, before.incarnation())
                         && isSafe(tx, tx.node(id))
                         && !tx.placement(hierarchy).failedOn().containsKey(id)
+                        && !KitCompatibility.of(tx.state(), hierarchy, id).isObstacle()
                         && Candidates.inability(tx.state(), hierarchy, id, EnumSet.of(NodeMode.STANDBY)) == null);
     }
 }

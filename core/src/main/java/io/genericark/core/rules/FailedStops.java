@@ -1,6 +1,9 @@
 package io.genericark.core.rules;
 
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
+import io.genericark.core.Severity;
+import io.genericark.core.Tag;
 import io.genericark.core.placement.FailedStop;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
@@ -9,49 +12,87 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import io.genericark.core.state.UnreleasedResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether a node is to be shut down, because it cannot stop a hierarchy with {@link FailedStop#FENCE}.
  *
- * <p>Nothing is placed by this rule. The other voters stop acknowledging the node ({@code FailedStopEviction}), so it is lost like a silent
- * one. {@link Fences} then shuts it down, because the hierarchy waits for it.
+ * <ol>
+ *   <li>Its other hierarchies move away in good order. While one cannot, nothing else happens.
+ *   <li>The other voters stop acknowledging it ({@code FailedStopEviction}), so it is lost like a silent node.
+ *   <li>{@link Fences} shuts it down, because the hierarchy waits for it.
+ * </ol>
  */
 public final class FailedStops {
     private FailedStops() {}
 
-    /** True from the report of the block until the node is off, or until no service would gain from that. */
-    public static boolean callForFencing(ClusterState state, NodeId id) {
+    /** The resource whose policy asks to shut the node down; empty if none does, or if no service would gain from that. */
+    public static Optional<Tag> cause(ClusterState state, NodeId id) {
         var node = state.nodes().get(id);
         if (state.fencing() == null || node == null) {
-            return false;
+            return Optional.empty();
         }
         if (node.presence() == MembershipState.LOST) {
-            return node.leftovers().entrySet().stream()
-                            .anyMatch(left -> left.getValue().until() == UnreleasedResource.Until.CONFIRMED
-                                    && isFenced(state, Hierarchies.of(state, left.getKey())))
-                    && !Fences.hasWrongTarget(state, id)
-                    && FencingNeed.of(state, id) == FencingNeed.BEFORE_START;
+            return withPolicy(state)
+                    .filter(tag -> isLeft(state, node, tag))
+                    .findFirst()
+                    .filter(_ ->
+                            !Fences.hasWrongTarget(state, id) && FencingNeed.of(state, id) == FencingNeed.BEFORE_START);
         }
-        return state.policies().rules().failover().entrySet().stream()
-                        .anyMatch(each -> each.getValue().failedStop() == FailedStop.FENCE
-                                && isStuck(state, Hierarchies.of(state, each.getKey()), id))
-                && mayBeShutDown(state, node);
+        return blockedOn(state, id)
+                .filter(tag -> Candidates.isAnotherLeft(state, Hierarchies.of(state, tag)))
+                .findFirst()
+                .filter(_ -> mayBeShutDown(state, node));
     }
 
-    private static boolean isFenced(ClusterState state, Hierarchy hierarchy) {
-        return hierarchy.members().stream()
-                .anyMatch(tag -> state.policies().rules().failoverOf(tag).failedStop() == FailedStop.FENCE);
+    public static boolean isPending(ClusterState state, NodeId id) {
+        return cause(state, id).isPresent();
+    }
+
+    /** True from the moment when it has only blocked hierarchies left, until it is off. */
+    public static boolean callForFencing(ClusterState state, NodeId id) {
+        return isPending(state, id) && remaining(state, id).isEmpty();
+    }
+
+    /** What has to leave the node first. */
+    public static List<Hierarchy> remaining(ClusterState state, NodeId id) {
+        return Hierarchies.withPlacement(
+                state,
+                placement -> id.equals(placement.owner())
+                        && (placement.phase() != Phase.RELEASING
+                                || placement.release().blocked().isEmpty()));
+    }
+
+    /** Such a node gets a hierarchy only as a last resort. */
+    static boolean hasAny(ClusterState state, NodeId id) {
+        return state.fencing() != null && blockedOn(state, id).findAny().isPresent();
+    }
+
+    private static Stream<Tag> withPolicy(ClusterState state) {
+        return state.policies().rules().failover().entrySet().stream()
+                .filter(each -> each.getValue().failedStop() == FailedStop.FENCE)
+                .map(Map.Entry::getKey);
+    }
+
+    private static boolean isLeft(ClusterState state, ClusterNode node, Tag tag) {
+        return Hierarchies.of(state, tag).members().stream()
+                .map(node.leftovers()::get)
+                .anyMatch(left -> left != null && left.until() == UnreleasedResource.Until.CONFIRMED);
     }
 
     /** A restart or a stop is no reason: the service is not to run on another node then. */
-    private static boolean isStuck(ClusterState state, Hierarchy hierarchy, NodeId owner) {
-        var placement = state.placementOf(hierarchy.key());
-        return placement.phase() == Phase.RELEASING
-                && owner.equals(placement.owner())
-                && !owner.equals(placement.next())
-                && hierarchy.members().stream().anyMatch(placement.release()::isLeft)
-                && state.anyWanted(hierarchy)
-                && Candidates.isAnotherLeft(state, hierarchy);
+    private static Stream<Tag> blockedOn(ClusterState state, NodeId owner) {
+        return withPolicy(state).filter(tag -> {
+            var placement = state.placementOf(tag);
+            return placement.phase() == Phase.RELEASING
+                    && owner.equals(placement.owner())
+                    && !owner.equals(placement.next())
+                    && placement.release().blocked().keySet().stream().anyMatch(placement.release()::isLeft)
+                    && state.anyWanted(Hierarchies.of(state, tag));
+        });
     }
 
     /** Not while an operator works on the node, or on any of its services. */
@@ -62,17 +103,18 @@ public final class FailedStops {
                         .noneMatch(hierarchy -> Maintenance.isOfResource(state, hierarchy));
     }
 
+    public static Message announcement(NodeId node) {
+        return Message.of("{} is to be shut down, because of a failed stop and the policy failed-stop=fence", node);
+    }
+
     /** Says when a node is to be shut down, whichever command has led to that. */
     public static void announce(ClusterTransaction tx) {
         if (tx.fencing == null) {
             return;
         }
         for (var owner : tx.nodes.keySet()) {
-            if (callForFencing(tx.state(), owner) && !callForFencing(tx.before, owner)) {
-                tx.warning(
-                        owner,
-                        "{} is to be shut down, because of a failed stop and the policy failed-stop=fence",
-                        owner);
+            if (isPending(tx.state(), owner) && !isPending(tx.before, owner)) {
+                tx.say(Severity.WARNING, owner, announcement(owner));
             }
         }
     }

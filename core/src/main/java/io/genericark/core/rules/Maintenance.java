@@ -42,21 +42,26 @@ public final class Maintenance {
 
     /** True when the cluster does not move the hierarchy away from this node by itself. */
     static boolean includes(ClusterTransaction tx, Hierarchy hierarchy, NodeId node) {
-        return tx.keeps(Safeguard.MAINTENANCE_MOVES_NOTHING) && includes(tx.nodes, tx.resources, hierarchy, node);
+        return tx.keeps(Safeguard.MAINTENANCE_MOVES_NOTHING)
+                && includes(tx.nodes, tx.resources, hierarchy, node, tx.formatLevel);
     }
 
     /** The same of a state. */
     public static boolean includes(ClusterState state, Hierarchy hierarchy, NodeId node) {
-        return includes(state.nodes(), state.resources(), hierarchy, node);
+        return includes(state.nodes(), state.resources(), hierarchy, node, state.formatLevel());
     }
 
     private static boolean includes(
-            SortedMap<NodeId, ClusterNode> nodes, SortedMap<Tag, Resource> resources, Hierarchy hierarchy, NodeId id) {
+            SortedMap<NodeId, ClusterNode> nodes,
+            SortedMap<Tag, Resource> resources,
+            Hierarchy hierarchy,
+            NodeId id,
+            int formatLevel) {
         var node = nodes.get(id);
         return node != null
                 && hierarchy.isExtendedTo(id, resources)
                 && (node.mode() == NodeMode.MAINTENANCE
-                        || !unwatched(resources, hierarchy).isEmpty());
+                        || !unwatched(resources, hierarchy, formatLevel).isEmpty());
     }
 
     /** Whether a maintenance also holds what has begun before it. */
@@ -70,17 +75,19 @@ public final class Maintenance {
     }
 
     private static List<Tag> unwatched(ClusterState state, Hierarchy hierarchy) {
-        return unwatched(state.resources(), hierarchy);
+        return unwatched(state.resources(), hierarchy, state.formatLevel());
     }
 
-    private static List<Tag> unwatched(SortedMap<Tag, Resource> resources, Hierarchy hierarchy) {
+    private static List<Tag> unwatched(SortedMap<Tag, Resource> resources, Hierarchy hierarchy, int formatLevel) {
         return hierarchy.members().stream()
-                .filter(tag -> isUnwatched(resources.get(tag)))
+                .filter(tag -> isUnwatched(resources.get(tag), formatLevel))
                 .toList();
     }
 
-    private static boolean isUnwatched(@Nullable Resource resource) {
-        return resource != null && resource.wanted() && resource.monitoring() == Monitoring.MAINTENANCE;
+    private static boolean isUnwatched(@Nullable Resource resource, int formatLevel) {
+        return resource != null
+                && (resource.wanted() || Feature.MAINTENANCE_HOLDS_MOVES.existsAt(formatLevel))
+                && resource.monitoring() == Monitoring.MAINTENANCE;
     }
 
     /** Why it is out of service, and what it waits for. */
@@ -101,7 +108,7 @@ public final class Maintenance {
                         && placement.phase() == Phase.OUT
                         && (!placement.failedOn().containsKey(node)
                                 || (state.has(Feature.MAINTENANCE_HOLDS_MOVES) && isOfResource(state, hierarchy)))
-                        && includes(state.nodes(), state.resources(), hierarchy, node)
+                        && includes(state, hierarchy, node)
                 ? node
                 : null;
     }
@@ -135,6 +142,13 @@ public final class Maintenance {
                                 "{}; or, to start {} on another node: {}", Remedies.startArk(node.id()), name, start));
     }
 
+    /** The advice for whatever the maintenance of the hierarchy keeps its owner from solving. */
+    public static Advice held(ClusterState state, Hierarchy hierarchy, NodeId owner) {
+        return Advice.steps(
+                "nothing is recovered or moved during the maintenance; to end it: {}",
+                end(state, hierarchy, state.node(owner)));
+    }
+
     /** Ends a maintenance that includes the hierarchy on this node. */
     public static Remedy end(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
         return unwatched(state, hierarchy).stream()
@@ -149,12 +163,22 @@ public final class Maintenance {
         var placement = tx.placement(hierarchy);
         var last = tx.lastOwners.get(tag);
         var home = placement.owner() != null || last == null ? placement.owner() : last.node();
-        if (!holdsMoves(tx) || home == null || placement.next() != null || !includes(tx, hierarchy, home)) {
+        if (!holdsMoves(tx) || home == null || !includes(tx, hierarchy, home)) {
             return;
         }
-        if (placement.phase() == Phase.OUT
-                || (placement.phase() == Phase.RELEASING && placement.failedOn().containsKey(home))) {
+        var isReleasing = placement.phase() == Phase.RELEASING;
+        if (placement.next() == null
+                && (placement.phase() == Phase.OUT
+                        || (isReleasing && placement.failedOn().containsKey(home)))) {
             tx.placement(hierarchy, placement.preferring(home, waiting(placement.cause(), hierarchy, home)));
+        } else if (isReleasing && placement.release().blocked().isEmpty() && hierarchy.isAnyWanted(tx.resources)) {
+            tx.warning(
+                    hierarchy.name(),
+                    "{} is being stopped on {} already, and that goes on in spite of the maintenance: {}. Next: ark why {}",
+                    hierarchy.name(),
+                    home,
+                    placement.cause(),
+                    hierarchy.name());
         }
     }
 

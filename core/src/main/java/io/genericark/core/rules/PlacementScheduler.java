@@ -154,6 +154,7 @@ public final class PlacementScheduler {
         }
         return !Maintenance.includes(tx, hierarchy, owner.id())
                 && (makesWay(tx, hierarchy, owner.id())
+                        || leavesBeforeFencing(tx, hierarchy, owner.id())
                         || handsOver(tx, hierarchy, owner)
                         || switchesBack(tx, hierarchy, owner.id()));
     }
@@ -165,7 +166,7 @@ public final class PlacementScheduler {
             vacate(tx, hierarchy, owner.id(), Kind.STANDBY, why);
             return true;
         }
-        var target = Drains.target(tx, hierarchy);
+        var target = Drains.target(tx, hierarchy, Kind.STANDBY);
         if (target.isEmpty()) {
             return (!Maintenance.includes(tx, hierarchy, owner.id()) && makesWay(tx, hierarchy, owner.id()))
                     || PlannedMoves.isRefusedWhileDown(tx, hierarchy)
@@ -200,6 +201,16 @@ public final class PlacementScheduler {
         } else if (kind == Kind.STOP || !PlannedMoves.isRefused(tx, hierarchy, kind)) {
             release(tx, hierarchy, null, why);
         }
+    }
+
+    private static boolean leavesBeforeFencing(ClusterTransaction tx, Hierarchy hierarchy, NodeId owner) {
+        if (!FailedStops.isPending(tx.state(), owner)) {
+            return false;
+        }
+        var target = Drains.target(tx, hierarchy, Kind.HANDOVER);
+        target.ifPresent(to ->
+                releaseWhenConfirmed(tx, hierarchy, Kind.HANDOVER, to, Message.of("{} is to be shut down", owner)));
+        return target.isPresent() || PlannedMoves.isRefused(tx, hierarchy, Kind.HANDOVER);
     }
 
     private static boolean handsOver(ClusterTransaction tx, Hierarchy hierarchy, ClusterNode owner) {

@@ -46,7 +46,10 @@ public final class SchedulingScope {
         Hierarchies.withPlacement(state, placement -> placement.move() != null)
                 .forEach(hierarchy -> tags.add(hierarchy.key()));
         for (var node : state.nodes().values()) {
-            if (node.health().sick() || node.mode() == NodeMode.STANDBY || node.presence() == MembershipState.LEAVING) {
+            if (node.health().sick()
+                    || node.mode() == NodeMode.STANDBY
+                    || node.presence() == MembershipState.LEAVING
+                    || FailedStops.hasAny(state, node.id())) {
                 Hierarchies.withPlacement(state, placement -> node.id().equals(placement.owner()))
                         .forEach(hierarchy -> tags.add(hierarchy.key()));
             }

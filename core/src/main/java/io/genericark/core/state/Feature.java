@@ -106,7 +106,7 @@ public enum Feature {
 
     /** A pushed kit may have 160 KiB instead of 128. */
     LARGER_KITS(8),
-    /** A maintenance also holds a failover or a drain of its service that has begun before. */
+    /** A maintenance also holds a failover or a drain of its service that has begun before, and counts while its resource is stopped. */
     MAINTENANCE_HOLDS_MOVES(8),
     /** A drain stops no service for good, unless it is forced. */
     SAFE_DRAINS(8),

@@ -163,6 +163,15 @@ public sealed interface Progress {
                 .filter(members::contains)
                 .filter(t -> !snapshot.stateOf(t).inService())
                 .toList();
+        var held = ServiceProblems.failedInMaintenance(snapshot.view(), Hierarchies.of(snapshot.state(), tag))
+                .filter(problem -> waiting.contains(new Tag(problem.subject()))
+                        && snapshot.state()
+                                        .statusOf(new Tag(problem.subject()), Objects.requireNonNull(owner))
+                                        .epoch()
+                                >= snapshot.state().placementOf(tag).epoch());
+        if (held.isPresent()) {
+            return new Failed(held.get().message());
+        }
         if (!waiting.isEmpty()) {
             return new Going(Message.of(
                     "{} is being restored on {}: {} of {} in service, {} next",
@@ -266,6 +275,13 @@ public sealed interface Progress {
                 .toList();
         var placements =
                 left.stream().map(h -> snapshot.state().placementOf(h.key())).toList();
+        var blocked = left.stream()
+                .filter(h -> snapshot.state().placementOf(h.key()).phase() == Phase.RELEASING)
+                .flatMap(h -> ReleaseProblems.blocked(snapshot.state(), h.key()).stream())
+                .findFirst();
+        if (blocked.isPresent()) {
+            return new Failed(blocked.get().message());
+        }
         var refused = left.stream()
                 .flatMap(h -> snapshot.state().placementOf(h.key()).move() != null
                         ? Stream.of(planned(snapshot, h))

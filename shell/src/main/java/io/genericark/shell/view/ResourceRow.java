@@ -4,6 +4,7 @@ import io.genericark.admin.NodeReport;
 import io.genericark.core.DurationText;
 import io.genericark.core.Message;
 import io.genericark.core.Tag;
+import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.resource.ResourceState;
@@ -87,6 +88,11 @@ public record ResourceRow(
         }
         if (phase == Phase.RELEASING) {
             return in ? Message.of("being removed") : NOTHING;
+        }
+        if (!in
+                && ServiceProblems.failedInMaintenance(snapshot.view(), Hierarchies.of(snapshot.state(), tag))
+                        .isPresent()) {
+            return NOTHING;
         }
         if (phase == Phase.PLACED && snapshot.isWanted(tag) != in) {
             return Message.of(in ? "being removed" : "being restored");

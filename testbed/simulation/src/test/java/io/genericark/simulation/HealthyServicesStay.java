@@ -13,6 +13,7 @@ import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Action;
 import io.genericark.core.resource.Switchback;
 import io.genericark.core.rules.ColocationConstraints;
+import io.genericark.core.rules.FailedStops;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
@@ -115,7 +116,10 @@ final class HealthyServicesStay implements Invariant {
                 && root.priorities().getOrDefault(next, Integer.MAX_VALUE)
                         < root.priorities().getOrDefault(owner, 0);
         var isSick = Objects.requireNonNull(state.nodes().get(owner)).health().sick();
-        return returns || (isSick && next != null) || ColocationConstraints.obstacle(state, hierarchy, owner) != null;
+        return returns
+                || FailedStops.isPending(state, owner)
+                || (isSick && next != null)
+                || ColocationConstraints.obstacle(state, hierarchy, owner) != null;
     }
 
     private static boolean hasFault(World world, ClusterState after, Machine owner, long incarnation) {

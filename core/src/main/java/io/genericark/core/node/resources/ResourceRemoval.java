@@ -18,7 +18,7 @@ import io.genericark.core.state.Hierarchies;
  * Takes a resource out of service on this node.
  *
  * <p>{@link StoppingService} makes one attempt, which ends OUT or BLOCKED. A BLOCKED resource is removed again after a pause, twice as long
- * each time, or at once when an operator asks.
+ * each time, or at once when an operator asks. While a resource of its hierarchy is in maintenance, only the operator does.
  *
  * <p>A hierarchy with a BLOCKED resource stays where it is: the other nodes must not start what may still run here.
  */
@@ -40,7 +40,9 @@ public final class ResourceRemoval {
                     step.locals.put(resource.tag(), StoppingService.confirmed(step, resource, local));
                 } else if (parentsOut
                         && !UnprotectedStop.isIntended(step)
-                        && (step.hasReached(blocked.nextRemoveNanos()) || isAskedAgain(step, resource))) {
+                        && (isAskedAgain(step, resource)
+                                || (!DeferredFailure.isInServiceMaintenance(step, resource)
+                                        && step.hasReached(blocked.nextRemoveNanos())))) {
                     StoppingService.drive(step, resource, local, placement);
                 }
             }

@@ -9,8 +9,10 @@ import io.genericark.core.MessageCode;
 import io.genericark.core.NodeId;
 import io.genericark.core.Severity;
 import io.genericark.core.drill.Drills;
+import io.genericark.core.health.ClusterView;
 import io.genericark.core.health.Problem;
 import io.genericark.core.health.ReleaseProblems;
+import io.genericark.core.health.ServiceProblems;
 import io.genericark.core.history.Operation;
 import io.genericark.core.history.OperationKind;
 import io.genericark.core.history.OperationResult;
@@ -48,6 +50,14 @@ final class ServiceAlerts {
         var next = next(operation, state);
         if (isNowhere(operation)) {
             return Diagnostic.error(name + " is not in service on any node", obstacle(operation, state), next);
+        }
+        var held = exists(operation, state)
+                ? ServiceProblems.failedInMaintenance(
+                        ClusterView.withoutClock(state),
+                        Hierarchies.of(state, operation.tags().first()))
+                : Optional.<Problem>empty();
+        if (held.isPresent()) {
+            return held.get().diagnostic();
         }
         var what = operation.kind() == OperationKind.RECOVERY
                 ? name + " has failed" + on(operation.route().from()) + " and is being recovered there"

@@ -9,6 +9,7 @@ import io.genericark.core.command.Rejection;
 import io.genericark.core.kit.KitOverride;
 import io.genericark.core.kit.PushedFile;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.state.Drain;
 import io.genericark.core.state.NodeMode;
 import io.genericark.shell.command.common.Ark;
 import io.genericark.shell.command.common.CommandSubmitter;
@@ -162,7 +163,8 @@ record ChangePlans(Ark ark, String file, String again, boolean hasDelete) {
             submitter.quietly(command, wait, snapshot -> Progress.outOfService(snapshot, tag));
         } else if (command instanceof Command.Undepend(Tag parent, Tag child)) {
             submitter.quietly(command, wait, snapshot -> released(snapshot, List.of(parent, child)));
-        } else if (command instanceof Command.SetMode(NodeId node, NodeMode mode) && mode == NodeMode.STANDBY) {
+        } else if (command instanceof Command.SetMode(NodeId node, NodeMode mode, Drain _)
+                && mode == NodeMode.STANDBY) {
             submitter.quietly(command, wait, snapshot -> Progress.empty(snapshot, node));
         } else {
             submitter.quietly(command);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Starts the services that ark cluster stop has stopped, each on its best node.",
+            "Starts the services that ark cluster stop has stopped, each on the node that it had.",
             "Nodes stay drained or in maintenance, unless all are drained."
         })
 final class ClusterStartCommand extends Subcommand implements Callable<Integer> {

@@ -235,7 +235,7 @@ public final class PolicyTable {
 
             - `block`: the service starts on no other node until the stop succeeds, or until you decide.
             - `fence`: if another node would start the service, the cluster shuts its node down. The other services of
-              that node fail over, too. This needs fencing, and never happens while that node or one of its services
+              that node move away first. This needs fencing, and never happens while that node or one of its services
               is in maintenance.
 
             See [When a stop is blocked](../operate/stopping.md#when-a-stop-is-blocked).""")));
