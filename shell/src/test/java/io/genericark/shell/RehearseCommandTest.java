@@ -83,6 +83,16 @@ class RehearseCommandTest extends WithWebService {
     }
 
     @Test
+    void aChangeThatCouldNotBeReadBackIsNotCalledMade() {
+        var unread = Diagnostic.warning("the paths through us-west-2", "no answer", "");
+        cluster.findings.put(FakeCluster.A, ASTRAY);
+        cluster.onRepair =
+                () -> cluster.findings.put(FakeCluster.A, new RehearsalFindings(List.of(), List.of(), List.of(unread)));
+
+        assertThat(ark("vip repair vip").out()).startsWith("vip on node-a: changes tried, but not confirmed: 1");
+    }
+
+    @Test
     void aRepairGoesOnWhileItMakesProgress() {
         var left = new ArrayList<>(List.of("rtb-1", "rtb-2", "rtb-3", "rtb-4", "rtb-5", "rtb-6"));
         cluster.findings.put(FakeCluster.A, new RehearsalFindings(left, List.of(), List.of()));

@@ -1,8 +1,8 @@
 package io.genericark.testbed;
 
-import io.genericark.awssim.AwsSim;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.model.KmsKey;
 import io.genericark.awssim.model.Tags;

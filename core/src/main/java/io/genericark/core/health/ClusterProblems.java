@@ -95,12 +95,15 @@ public final class ClusterProblems {
         var placement = state.placementOf(tag);
         var owner = placement.owner();
         var isUnderWay = problem.kind() == Kind.OUTAGE && problem.severity() == Severity.WARNING;
-        var isHeld = owner != null
+        if (owner != null
                 && placement.phase() == Phase.PLACED
                 && !isUnderWay
                 && problem.advice().isOnlyToLook()
-                && Maintenance.includes(state, Hierarchies.of(state, tag), owner);
-        found.add(isHeld ? problem.advising(Maintenance.held(state, Hierarchies.of(state, tag), owner)) : problem);
+                && Maintenance.includes(state, Hierarchies.of(state, tag), owner)) {
+            found.add(problem.advising(Maintenance.held(state, Hierarchies.of(state, tag), owner)));
+        } else {
+            found.add(problem);
+        }
     }
 
     /** Only an earlier version can have accepted this. */

@@ -58,7 +58,7 @@ public final class Drains {
         var state = tx.state();
         var placement = tx.placement(hierarchy);
         var passedOver = new TreeSet<>(PlannedMoves.skipped(tx, hierarchy, kind));
-                passedOver.add(Objects.requireNonNull(placement.owner()));
+        passedOver.add(Objects.requireNonNull(placement.owner()));
         if (PlannedMoves.isRefusedWhileDown(tx, hierarchy)) {
             passedOver.addAll(
                     Objects.requireNonNull(placement.move()).refusals().keySet());

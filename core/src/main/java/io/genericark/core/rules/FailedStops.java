@@ -79,8 +79,8 @@ public final class FailedStops {
 
     private static boolean isLeft(ClusterState state, ClusterNode node, Tag tag) {
         return Hierarchies.of(state, tag).members().stream()
-                .map(node.leftovers()::get)
-                .anyMatch(left -> left != null && left.until() == UnreleasedResource.Until.CONFIRMED);
+                .flatMap(member -> Stream.ofNullable(node.leftovers().get(member)))
+                .anyMatch(left -> left.until() == UnreleasedResource.Until.CONFIRMED);
     }
 
     /** A restart or a stop is no reason: the service is not to run on another node then. */

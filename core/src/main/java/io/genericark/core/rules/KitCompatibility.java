@@ -129,8 +129,9 @@ public record KitCompatibility(Fit fit, String kit, Message problem, Message pus
                 && resource.priorities().keySet().stream()
                         .flatMap(
                                 node -> Stream.ofNullable(state.kits().onNodes().get(node)))
-                        .map(last -> last.report().kits().get(name))
-                        .allMatch(other -> other != null && !other.differsFrom(kit));
+                        .map(last -> last.report().kits())
+                        .allMatch(kits ->
+                                kits.containsKey(name) && !kits.get(name).differsFrom(kit));
     }
 
     /** Whether that is certain: nodes do not report what a kit is made of. */

@@ -151,10 +151,8 @@ public final class Maintenance {
 
     /** Ends a maintenance that includes the hierarchy on this node. */
     public static Remedy end(ClusterState state, Hierarchy hierarchy, ClusterNode node) {
-        return unwatched(state, hierarchy).stream()
-                .findFirst()
-                .map(Remedies::endMaintenance)
-                .orElseGet(() -> Remedies.endMaintenance(node.id()));
+        var resources = unwatched(state, hierarchy);
+        return resources.isEmpty() ? Remedies.endMaintenance(node.id()) : Remedies.endMaintenance(resources.getFirst());
     }
 
     /** A resource has begun its maintenance. A failover that is under way goes no further: the hierarchy waits for the node that it had. */

@@ -199,7 +199,15 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
      * finds.
      */
     protected final List<Finding> examine(KitContext ctx, Trial<S> trial) throws KitException {
-        return examine(ctx, trial, Reconciliation::notes);
+        return examine(ctx, trial, plan -> remarks(ctx, plan));
+    }
+
+    /** What is unread may pass at any moment, so it is unknown, and not a problem that the cluster keeps. */
+    private static List<Finding> remarks(KitContext ctx, Reconciliation<?> plan) {
+        return Stream.concat(
+                        plan.unread().stream().map(it -> new Finding(Severity.UNKNOWN, "AWS state", it, "")),
+                        plan.remarks().stream().map(it -> new Finding(Severity.WARNING, ctx.tag(), it, "")))
+                .toList();
     }
 
     /** The same without the remarks of the plan, for a trial that names each of them better. */
@@ -207,7 +215,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
         return examine(ctx, trial, _ -> List.of());
     }
 
-    private List<Finding> examine(KitContext ctx, Trial<S> trial, Function<Reconciliation<T>, List<String>> remarks)
+    private List<Finding> examine(KitContext ctx, Trial<S> trial, Function<Reconciliation<T>, List<Finding>> remarks)
             throws KitException {
         S seen;
         try {
@@ -223,7 +231,7 @@ public abstract class ReconcilingKit<S, T extends Change> implements RecoveryKit
             findings.add(new Finding(Severity.OK, "AWS state", "everything that a check needs was read", ""));
         }
         plan.obstacles().forEach(it -> findings.add(new Finding(Severity.ERROR, it.what(), it.why(), it.next())));
-        remarks.apply(plan).forEach(it -> findings.add(new Finding(Severity.WARNING, ctx.tag(), it, "")));
+        findings.addAll(remarks.apply(plan));
         try {
             findings.addAll(trial.of(seen));
         } catch (KitException e) {

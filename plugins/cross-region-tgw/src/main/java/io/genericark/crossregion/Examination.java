@@ -76,7 +76,7 @@ record Examination(CrossRegionSettings wanted, Observation seen) {
                 .flatMap(eni -> eni.node().stream())
                 .distinct()
                 .count();
-        if (nodes < 2) {
+        if (nodes < 2 && seen.topology().unread().isEmpty()) {
             all.add(
                     warning(
                             "the network interfaces of the other nodes",

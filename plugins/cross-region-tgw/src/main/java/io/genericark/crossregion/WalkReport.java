@@ -112,8 +112,8 @@ record WalkReport(CrossRegionSettings settings, Topology topology, AccessRules a
         access.unread()
                 .forEach(unread -> faults.add(new Preflight.Finding(
                         Preflight.Severity.UNKNOWN,
-                        "the " + unread.kind().shown() + " in " + unread.place() + " were not checked",
-                        unread.reason(),
+                        "the " + unread.kind().shown() + " in " + unread.place(),
+                        "they were not checked: " + unread.reason(),
                         "compare the role's policy with ark kit iam cross-region-tgw")));
         return faults;
     }

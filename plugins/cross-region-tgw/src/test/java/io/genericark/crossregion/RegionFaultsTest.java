@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.genericark.api.Health;
 import io.genericark.api.KitException;
 import io.genericark.api.KitException.Kind;
+import io.genericark.api.Preflight;
 import io.genericark.awssim.AwsSim;
 import io.genericark.awssim.ec2.Variant;
 import io.genericark.awssim.faults.CallLog.Call;
@@ -76,6 +77,18 @@ final class RegionFaultsTest extends KitOnSampleNet {
         run.kit().recover(run.ctx());
         assertThat(net.targets(VIP)).isEqualTo(net.allTo(net.b));
         assertThat(run.kit().quickCheck(run.ctx())).isEqualTo(Health.healthy());
+    }
+
+    @Test
+    @DisplayName("a preflight calls a region that does not answer unknown, and does not miss the nodes there")
+    void preflightWithoutARegion() throws KitException {
+        down(net.a);
+        down(net.c);
+        Run run = on(net.b);
+        assertThat(run.kit().preflight(run.ctx()))
+                .extracting(Preflight.Finding::severity)
+                .contains(Preflight.Severity.UNKNOWN)
+                .doesNotContain(Preflight.Severity.WARNING, Preflight.Severity.ERROR);
     }
 
     @Test

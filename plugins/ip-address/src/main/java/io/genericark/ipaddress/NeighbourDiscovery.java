@@ -1,6 +1,5 @@
 package io.genericark.ipaddress;
 
-import java.util.List;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -20,6 +19,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -188,7 +188,8 @@ final class NeighbourDiscovery implements AutoCloseable {
 
     private long call(MethodHandle function, Object... arguments) {
         try {
-            List<Object> all = Stream.concat(Stream.of(state), Stream.of(arguments)).toList();
+            List<Object> all =
+                    Stream.concat(Stream.of(state), Stream.of(arguments)).toList();
             return ((Number) function.invokeWithArguments(all)).longValue();
         } catch (Throwable e) {
             throw new IllegalStateException("cannot call the C library", e);

@@ -88,6 +88,11 @@ public record VipDryRun(Snapshot snapshot, EniId owner, Scope scope, Plan plan) 
         if (found.size() == 1) {
             return found.getFirst();
         }
+        if (found.isEmpty() && !topology.unread().isEmpty()) {
+            throw new IllegalArgumentException("node " + node + " was not found, and "
+                    + topology.unread().stream().map(String::valueOf).collect(Collectors.joining(", "))
+                    + " could not be read. Next: try again later");
+        }
         if (found.isEmpty()) {
             String known = topology.enis().stream()
                     .flatMap(eni -> eni.node().stream())

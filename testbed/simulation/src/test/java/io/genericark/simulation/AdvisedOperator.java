@@ -13,8 +13,9 @@ import io.genericark.core.node.Activity;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.Maintenance;
 import io.genericark.core.state.Hierarchies;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,8 +36,8 @@ final class AdvisedOperator implements Invariant {
     /** Then a service that works is not stopped by hand, until it has returned to its node once and is blocked again. */
     private final boolean sparesUsers;
 
-    /** The keys of the problems that have ended. */
-    private final Set<String> solved = new HashSet<>();
+    /** The epoch in which each resource was first to be stopped by hand. */
+    private final Map<Tag, Long> firstBlocked = new HashMap<>();
 
     private AdvisedOperator(World world) {
         this.world = world;
@@ -69,7 +70,7 @@ final class AdvisedOperator implements Invariant {
                 follow(Stream.concat(problems.stream().filter(problem -> lasting.contains(problem.key())), refusals())
                         .toList());
             }
-            earlier.stream().filter(key -> !keys(problems).contains(key)).forEach(solved::add);
+
             earlier = keys(problems);
         }
         var problems = ClusterProblems.of(world.log.newest());
@@ -110,8 +111,8 @@ final class AdvisedOperator implements Invariant {
     private boolean hasQuorum() {
         return world.log.isLed()
                 && world.machines().stream()
-                        .map(Machine::process)
-                        .anyMatch(process -> process != null && process.view().activity() == Activity.HOLDING);
+                        .flatMap(machine -> Stream.ofNullable(machine.process()))
+                        .anyMatch(process -> process.view().activity() == Activity.HOLDING);
     }
 
     /** What the status calls in service, although it is not. What its operator has put in maintenance need not run. */
@@ -160,10 +161,7 @@ final class AdvisedOperator implements Invariant {
                 .anyMatch(remedy -> remedy instanceof Remedy.Request(var _, var command)
                         && !(command instanceof Command.ClearFailures || command instanceof Command.ConfirmReleased));
         return all.stream()
-                .filter(option -> !sparesUsers
-                        || !hasWayBack
-                        || solved.contains(problem.key())
-                        || option.stream().noneMatch(this::stopsWhatWorks))
+                .filter(option -> !sparesUsers || !hasWayBack || option.stream().noneMatch(this::stopsWhatWorks))
                 .toList();
     }
 
@@ -171,7 +169,13 @@ final class AdvisedOperator implements Invariant {
         return remedy instanceof Remedy.Work(var _, var _, NodeId node, Tag tag)
                 && node != null
                 && tag != null
-                && world.machine(node).acting.works(tag);
+                && world.machine(node).acting.works(tag)
+                && !hasReturned(tag);
+    }
+
+    private boolean hasReturned(Tag tag) {
+        var epoch = world.log.newest().placementOf(tag).epoch();
+        return firstBlocked.computeIfAbsent(tag, _ -> epoch) != epoch;
     }
 
     private void carryOut(Remedy remedy) {

@@ -5,6 +5,7 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.WithoutSafeguards;
 import io.genericark.core.placement.Phase;
+import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.ClusterState;
@@ -34,7 +35,9 @@ final class DrainStrandsNothing implements Invariant {
         if (!isQuiet
                 || stopped.isEmpty()
                 || !before.has(Feature.SAFE_DRAINS)
-                || !stopped.stream().allMatch(hierarchy -> isDrained(command, after, hierarchy))) {
+                || !stopped.stream()
+                        .allMatch(hierarchy ->
+                                !isSwitchedOver(before, hierarchy) && isDrained(command, after, hierarchy))) {
             return;
         }
         var end = finished(world, after);
@@ -44,6 +47,11 @@ final class DrainStrandsNothing implements Invariant {
                         this, world, "after " + command + ", a drain leaves " + hierarchy.name() + " without a node");
             }
         }
+    }
+
+    private static boolean isSwitchedOver(ClusterState state, Hierarchy hierarchy) {
+        var move = state.placementOf(hierarchy.key()).move();
+        return move != null && move.kind() == PlannedMove.Kind.SWITCHOVER && move.isPreparing();
     }
 
     private static boolean isDrained(Command command, ClusterState state, Hierarchy hierarchy) {

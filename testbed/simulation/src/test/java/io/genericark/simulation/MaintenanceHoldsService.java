@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** While one resource is in maintenance, the cluster recovers and stops nothing of its service by itself, and starts it on no other node. */
 final class MaintenanceHoldsService implements Invariant {
@@ -100,9 +101,7 @@ final class MaintenanceHoldsService implements Invariant {
     private static boolean isHeld(ClusterState state, Tag tag) {
         return state.resources().containsKey(tag)
                 && Hierarchies.of(state, tag).members().stream()
-                        .map(state.resources()::get)
-                        .anyMatch(resource -> resource != null
-                                && resource.wanted()
-                                && resource.monitoring() == Monitoring.MAINTENANCE);
+                        .flatMap(member -> Stream.ofNullable(state.resources().get(member)))
+                        .anyMatch(resource -> resource.wanted() && resource.monitoring() == Monitoring.MAINTENANCE);
     }
 }

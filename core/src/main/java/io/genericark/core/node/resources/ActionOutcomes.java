@@ -136,7 +136,7 @@ public final class ActionOutcomes {
                 : outcome;
     }
 
-    /** The first check after a restore or recover keeps that action's warning, unless it has its own. A missing quickCheck keeps any. */
+    /** The first check after a restore or recover keeps that action's warning, unless it has its own. A missing quickCheck keeps any but the note of a check. */
     private static String warning(LocalResource local, ActionResult result) {
         if (!result.warning().isEmpty()) {
             return result.warning();
@@ -145,7 +145,9 @@ public final class ActionOutcomes {
         } else if (local.state() instanceof LocalState.Recovered recovered) {
             return recovered.warning();
         }
-        return result.outcome() == ActionResult.Outcome.UNSUPPORTED && local.state() instanceof LocalState.In in
+        return result.outcome() == ActionResult.Outcome.UNSUPPORTED
+                        && local.state() instanceof LocalState.In in
+                        && in.warning().code() == null
                 ? in.warning().text()
                 : "";
     }

@@ -54,10 +54,10 @@ record ReadinessChecks(NodeId self, CheckPort outside, Supplier<Optional<Diagnos
     private Answer ask(Resource resource, KitAction action, Map<String, String> parameters)
             throws InterruptedException {
         var timeoutMillis = resource.policy().timeoutMillis(Action.QUICK_CHECK);
-        var waitMillis = action.givesWayTo(KitAction.QUICK_CHECK) ? timeoutMillis : 2 * timeoutMillis;
+
         var finished = KitAnswers.await(
                 KitAnswers.askingAgain(action, () -> outside.inspect(action, resource, parameters, timeoutMillis)),
-                waitMillis);
+                2 * timeoutMillis);
         var findings = StandbyPreflights.resolved(outside.state(), resource.tag(), self, finished.findings());
         var found = found(action, finished, findings);
         return new Answer(

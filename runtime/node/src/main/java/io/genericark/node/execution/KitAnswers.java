@@ -17,6 +17,8 @@ public final class KitAnswers {
     /** The kit-host enforces the timeout; this is for one that does not answer at all. */
     private static final long PATIENCE_MILLIS = 5_000;
 
+    private static final int ATTEMPTS = 3;
+
     private KitAnswers() {}
 
     /** The kit's answer, or {@link Outcome#UNKNOWN} with the reason why there is none. */
@@ -30,19 +32,24 @@ public final class KitAnswers {
     }
 
     /**
-     * Asks once more if an administrator's inspection had to give way. A resource with drift is repaired after every check, and the second
-     * request waits for that repair. The periodic checks, which give way to every action, have their own schedule.
+     * Asks again if an inspection had to give way. A resource with drift is repaired after every check, so a preflight may give way to
+     * both. The next request waits for them.
      */
     public static CompletableFuture<FromHost.Finished> askingAgain(
             KitAction action, Supplier<CompletableFuture<FromHost.Finished>> ask) {
-        if (!action.givesWayTo(KitAction.RECOVER) || action.givesWayTo(KitAction.QUICK_CHECK)) {
+        return asking(action.givesWayTo(KitAction.RECOVER) ? ATTEMPTS : 1, ask);
+    }
+
+    private static CompletableFuture<FromHost.Finished> asking(
+            int attempts, Supplier<CompletableFuture<FromHost.Finished>> ask) {
+        if (attempts == 1) {
             return ask.get();
         }
         return ask.get()
                 .thenComposeAsync(
-                        first -> first.outcome() == Outcome.CANCELLED
-                                ? ask.get()
-                                : CompletableFuture.completedFuture(first),
+                        answer -> answer.outcome() == Outcome.CANCELLED
+                                ? asking(attempts - 1, ask)
+                                : CompletableFuture.completedFuture(answer),
                         Thread::startVirtualThread); // not on the thread that reads the kit-host
     }
 

@@ -190,13 +190,12 @@ final class VipRepairCommand extends Subcommand implements Callable<Integer> {
         var nothing = repair.unchecked().isEmpty()
                 ? Message.of("{} on {}: no route has to change", tag, repair.owner())
                 : Message.of("{} on {}: some routes may be wrong", tag, repair.owner());
-        var heading = repair.changes() == 0
-                ? nothing
-                : Message.of(
-                        plan ? "{} on {}: changes to make: {}" : "{} on {}: changes made: {}",
-                        tag,
-                        repair.owner(),
-                        repair.changes());
+        var made = repair.unchecked().isEmpty()
+                ? Message.of("{} on {}: changes made: {}", tag, repair.owner(), repair.changes())
+                : Message.of("{} on {}: changes tried, but not confirmed: {}", tag, repair.owner(), repair.changes());
+        var changes = plan ? Message.of("{} on {}: changes to make: {}", tag, repair.owner(), repair.changes()) : made;
+        var heading = repair.changes() == 0 ? nothing : changes;
+
         var text = new StringBuilder(say(heading)).append('\n');
         repair.plan().forEach(line -> text.append("  ").append(line).append('\n'));
         repair.remaining()
