@@ -51,7 +51,7 @@ final class DrainStrandsNothing implements Invariant {
 
     private static boolean isSwitchedOver(ClusterState state, Hierarchy hierarchy) {
         var move = state.placementOf(hierarchy.key()).move();
-        return move != null && move.kind() == PlannedMove.Kind.SWITCHOVER && move.isPreparing();
+        return move != null && move.kind().isRequest() && move.isPreparing();
     }
 
     private static boolean isDrained(Command command, ClusterState state, Hierarchy hierarchy) {

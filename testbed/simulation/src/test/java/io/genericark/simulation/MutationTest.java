@@ -102,7 +102,7 @@ class MutationTest {
             Map.entry(Safeguard.OPERATOR_BEFORE_SWITCHBACK, 9L),
             Map.entry(Safeguard.MAINTENANCE_MOVES_NOTHING, 0L),
             Map.entry(Safeguard.MAINTENANCE_COVERS_SERVICE, 5_500_019L),
-            Map.entry(Safeguard.DRAIN_STRANDS_NOTHING, 5_500_000L),
+            Map.entry(Safeguard.DRAIN_STRANDS_NOTHING, 5_500_003L),
             Map.entry(Safeguard.FAILURE_PREVENTS_SWITCHBACK, 5_500_038L),
             Map.entry(Safeguard.STOP_REMEMBERS_OWNER, 5_500_000L),
             Map.entry(Safeguard.BLOCKED_RELEASE_RETURNS, 5_500_007L),
