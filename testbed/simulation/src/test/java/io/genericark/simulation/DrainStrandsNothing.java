@@ -5,7 +5,6 @@ import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.machine.WithoutSafeguards;
 import io.genericark.core.placement.Phase;
-import io.genericark.core.placement.PlannedMove;
 import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.ClusterState;
