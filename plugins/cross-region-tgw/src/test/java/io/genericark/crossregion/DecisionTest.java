@@ -84,8 +84,10 @@ class DecisionTest {
     private static Reconciliation<VipChange> plan(Topology topology, Eni node) throws KitException {
         Map<Place, RegionAccess> rights = topology.read().stream()
                 .collect(Collectors.toMap(place -> place, place -> new RegionAccess(place.region(), Optional.empty())));
+                Map<UnreadPlace, KitException> failures = topology.unread().stream()
+                .collect(Collectors.toMap(place -> place, place -> new KitException(KitException.Kind.TRANSIENT, place + " was not read", place.reason(), "wait")));
         Observation seen =
-                new Observation(topology, Optional.of(node), Observation.Link.ATTACHED, rights, Set.of(), Map.of());
+                new Observation(topology, Optional.of(node), Observation.Link.ATTACHED, rights, Set.of(), failures);
         return Decision.reconcile(
                 CrossRegionSettings.of(Parameters.of(CrossRegionSettings.SPECS, Map.of("vip", "10.99.0.10"))), seen);
     }
