@@ -15,6 +15,7 @@ import io.genericark.aws.vip.plan.VipChange;
 import io.genericark.aws.vip.topology.Eni;
 import io.genericark.aws.vip.topology.Place;
 import io.genericark.aws.vip.topology.Topology;
+import io.genericark.aws.vip.topology.UnreadPlace;
 import io.genericark.aws.vip.walk.PacketPath;
 import io.genericark.aws.vip.walk.ReachabilityCheck;
 import io.genericark.aws.vip.walk.Source;
@@ -84,8 +85,11 @@ class DecisionTest {
     private static Reconciliation<VipChange> plan(Topology topology, Eni node) throws KitException {
         Map<Place, RegionAccess> rights = topology.read().stream()
                 .collect(Collectors.toMap(place -> place, place -> new RegionAccess(place.region(), Optional.empty())));
-                Map<UnreadPlace, KitException> failures = topology.unread().stream()
-                .collect(Collectors.toMap(place -> place, place -> new KitException(KitException.Kind.TRANSIENT, place + " was not read", place.reason(), "wait")));
+        Map<UnreadPlace, KitException> failures = topology.unread().stream()
+                .collect(Collectors.toMap(
+                        place -> place,
+                        place -> new KitException(
+                                KitException.Kind.TRANSIENT, place + " was not read", place.reason(), "wait")));
         Observation seen =
                 new Observation(topology, Optional.of(node), Observation.Link.ATTACHED, rights, Set.of(), failures);
         return Decision.reconcile(
