@@ -139,12 +139,15 @@ record FileCalls(KitContext ctx) {
 
     /** Resolves symbolic links, as far as the path exists. */
     private static Path real(Path path) throws IOException {
-        Path there = path;
-        while (there != null && !Files.exists(there)) {
-            there = there.getParent();
+                for (Path there = path; there != null; there = there.getParent()) {
+            try {
+                if (Files.exists(there)) {
+                    return there.toRealPath().resolve(there.relativize(path)).normalize();
+                }
+            } catch (NoSuchFileException removedMeanwhile) {
+                // its parent tells as much
+            }
         }
-        return there == null
-                ? path
-                : there.toRealPath().resolve(there.relativize(path)).normalize();
+        return path;
     }
 }
