@@ -60,6 +60,7 @@ class ArchitectureTest {
             "core.rules.ReportLimits", // the mark with which it has shortened a text
             "ebsvolume.VolumeApi", // those of EC2
             "messages.MessageParser", // to show what has arrived without its template
+            "node.alert.ServiceAlerts", // the name of a state among values, to put a report into the past tense
             "node.execution.GuardNotices", // to count notices that differ only in numbers
             "process.SystemErrors", // the C library's
             "shell.render.KitRunText", // a kit's

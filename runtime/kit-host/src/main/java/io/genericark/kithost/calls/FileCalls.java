@@ -139,7 +139,7 @@ record FileCalls(KitContext ctx) {
 
     /** Resolves symbolic links, as far as the path exists. */
     private static Path real(Path path) throws IOException {
-                for (Path there = path; there != null; there = there.getParent()) {
+        for (Path there = path; there != null; there = there.getParent()) {
             try {
                 if (Files.exists(there)) {
                     return there.toRealPath().resolve(there.relativize(path)).normalize();
