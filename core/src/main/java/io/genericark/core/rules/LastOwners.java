@@ -7,7 +7,7 @@ import io.genericark.core.resource.Hierarchy;
 import io.genericark.core.resource.Tracking;
 import io.genericark.core.state.Feature;
 
-/** Remembers where each resource was last in service, and what that node has observed. No placement depends on it. */
+/** Remembers where each resource was last in service, and what that node has observed. Only a maintenance that begins during a failover places by it. */
 final class LastOwners {
 
     private LastOwners() {}

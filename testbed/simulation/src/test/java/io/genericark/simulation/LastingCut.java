@@ -4,6 +4,7 @@ import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.state.ClusterState;
+import io.genericark.core.state.Fence;
 import io.genericark.core.state.Hierarchies;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,6 +29,9 @@ final class LastingCut implements Invariant {
     /** A takeover may have to wait for a leader of the log, then for the lost node to be off, then for an answer. */
     private static final int TAKEOVER_SECONDS = 8;
 
+    /** A machine that starts again at once is heard before it is confirmed off, and is shut down once more after a pause. */
+    private static final int FENCING_SECONDS = 120;
+
     private final SortedMap<Tag, Long> elsewhere = new TreeMap<>();
     private long epochAfterwards = -1;
     private boolean began;
@@ -49,11 +53,17 @@ final class LastingCut implements Invariant {
         block(world, kind, victim, chance.pick(voters));
         var patience = 3 * world.log.newest().timing().promiseNanos() + 2 * World.SECOND;
         world.until(world.agenda.now() + patience);
-        for (var i = 0; i < TAKEOVER_SECONDS && isOneOut(world); i++) {
+        for (var i = 0; i < (isFencing(world) ? FENCING_SECONDS : TAKEOVER_SECONDS) && isOneOut(world); i++) {
             world.until(world.agenda.now() + World.SECOND);
         }
         cut.epochAfterwards = world.log.newest().epoch();
         world.until(world.agenda.now() + patience);
+    }
+
+    private static boolean isFencing(World world) {
+        var fencing = world.log.newest().fencing();
+        return fencing != null
+                && fencing.fences().values().stream().anyMatch(fence -> fence.state() == Fence.State.NEEDED);
     }
 
     private static boolean isOneOut(World world) {

@@ -17,8 +17,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** While one resource is in maintenance, the cluster recovers and stops nothing of its service by itself, and starts it on no other node. */
 final class MaintenanceHoldsService implements Invariant {
@@ -45,6 +47,8 @@ final class MaintenanceHoldsService implements Invariant {
             var owner = was.owner();
             if (owner != null) {
                 lastOwners.put(tag, owner);
+            } else if (!isHeld(before, tag) && !wasInService(before, tag, lastOwners.get(tag))) {
+                lastOwners.remove(tag);
             }
             if (isRequest(command, after) || (!isHeld(before, tag) && isOnItsWay(was))) {
                 asked.add(tag);
@@ -73,6 +77,15 @@ final class MaintenanceHoldsService implements Invariant {
                 asked.remove(tag);
             }
         }
+    }
+
+    /** A node that was lost before the service had started there is not waited for. */
+    private static boolean wasInService(ClusterState state, Tag tag, @Nullable NodeId node) {
+        return state.resources().containsKey(tag)
+                && Hierarchies.of(state, tag).members().stream()
+                        .map(member -> Optional.ofNullable(state.lastOwners().get(member)))
+                        .allMatch(last ->
+                                last.filter(it -> it.node().equals(node)).isPresent());
     }
 
     /** A planned move that has stopped the service before its maintenance began is finished. */
