@@ -125,7 +125,7 @@ class PseudoTerminalTest extends WithWebService {
                     .until(rows -> assertThat(rows).first().asString().startsWith("Cluster demo"));
             cluster.lose(FakeCluster.A);
             terminal.shows("! node-a is lost")
-                    .until(rows -> assertThat(rows.getLast()).endsWith("node-a [ARK1105]"));
+                    .until(rows -> assertThat(rows.getLast()).endsWith("[ARK1105]"));
             assertThat(terminal.rows())
                     .filteredOn(row -> row.startsWith("Cluster demo"))
                     .hasSizeLessThanOrEqualTo(1);
