@@ -27,7 +27,9 @@ class HandOverIT {
         cluster.awaitEvent(cluster.node(B), "node-a is stopping");
         cluster.awaitEvent(cluster.node(B), "node-a stopped cleanly");
         assertThat(cluster.events(cluster.node(B))).noneMatch(text -> text.contains("is lost"));
-        assertThat(cluster.words()).startsWith("stop node-a", "start node-b");
+        assertThat(cluster.words())
+                .filteredOn(word -> !word.equals("letgo node-a")) // the guard's last release races with the start
+                .containsExactly("stop node-a", "start node-b");
         assertThat(owner.log().text()).contains("node-a left the cluster cleanly");
     }
 
