@@ -111,7 +111,7 @@ class MutationTest {
             Map.entry(Safeguard.UNPROTECTED_RUNS_NOWHERE_ELSE, 0L),
             Map.entry(Safeguard.LEFT_RUNNING_AFTER_COMMIT, 0L),
             Map.entry(Safeguard.ADOPTED_UNDER_LEASE, 0L),
-            Map.entry(Safeguard.ADOPTED_BEFORE_STOP, 109L),
+            Map.entry(Safeguard.ADOPTED_BEFORE_STOP, 238L),
             Map.entry(Safeguard.TAKEOVER_AFTER_FENCING, 0L),
             Map.entry(Safeguard.FENCE_ONLY_FOR_TAKEOVER, 55L),
             Map.entry(Safeguard.FENCE_ONLY_RIGHT_TARGET, 2L),
