@@ -1,0 +1,34 @@
+package io.genericark.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.core.ClusterEvent;
+import io.genericark.core.Message;
+import io.genericark.core.command.Command;
+import io.genericark.core.resource.ResourceState;
+import io.genericark.shell.view.StopWarnings;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StopWarningsTest extends WithWebService {
+    @Test
+    void aStopThatNeededASignalIsAWarning() {
+        assertThat(warningsAfter("2 processes were killed"))
+                .containsExactly("web is OSU on node-a: 2 processes were killed");
+    }
+
+    @Test
+    void aServiceThatNeedsAMomentToAnswerIsNoWarning() {
+        assertThat(warningsAfter("restore reported success, but quickCheck does not confirm it yet: port 80 is closed"))
+                .isEmpty();
+    }
+
+    private List<String> warningsAfter(String note) {
+        var before = cluster.state();
+        var epoch = before.placementOf(WEB).epoch();
+        cluster.submit(new Command.Report(Scene.A, 1, epoch, WEB, ResourceState.OSU, Message.of(note), 0));
+        return StopWarnings.since(cluster.state(), before.index(), before.events()).stream()
+                .map(ClusterEvent::text)
+                .toList();
+    }
+}
