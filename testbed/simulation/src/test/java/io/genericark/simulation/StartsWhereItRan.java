@@ -30,6 +30,7 @@ final class StartsWhereItRan implements Invariant {
             case Command.Restore _,
                     Command.Remove _,
                     Command.Switchover _,
+                    Command.SwitchoverDue _,
                     Command.Depend _,
                     Command.Undepend _,
                     Command.DeleteResource _ -> homes.clear();
