@@ -136,7 +136,7 @@ public final class ActionOutcomes {
                 : outcome;
     }
 
-    /** The first check after a restore or recover keeps that action's warning, unless it has its own. A missing quickCheck keeps any but the note of a check. */
+    /** The first check after a restore or recover keeps that action's warning, unless it has its own. A missing quickCheck keeps any but the note of a check or a repair. */
     private static String warning(LocalResource local, ActionResult result) {
         if (!result.warning().isEmpty()) {
             return result.warning();
@@ -148,6 +148,7 @@ public final class ActionOutcomes {
         return result.outcome() == ActionResult.Outcome.UNSUPPORTED
                         && local.state() instanceof LocalState.In in
                         && in.warning().code() == null
+                        && in.drift() == null
                 ? in.warning().text()
                 : "";
     }
