@@ -6,6 +6,7 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.machine.WithoutSafeguards;
 import io.genericark.core.placement.Phase;
 import io.genericark.core.resource.Hierarchy;
+import io.genericark.core.rules.ColocationConstraints;
 import io.genericark.core.rules.Elections;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
@@ -33,6 +34,7 @@ final class DrainStrandsNothing implements Invariant {
                         .isEmpty();
         if (!isQuiet
                 || stopped.isEmpty()
+                || running.stream().anyMatch(hierarchy -> breaksItsColocation(before, hierarchy))
                 || !before.has(Feature.SAFE_DRAINS)
                 || !stopped.stream()
                         .allMatch(hierarchy ->
@@ -46,6 +48,13 @@ final class DrainStrandsNothing implements Invariant {
                         this, world, "after " + command + ", a drain leaves " + hierarchy.name() + " without a node");
             }
         }
+    }
+
+    /** A drain ends a node's maintenance. What that maintenance has kept against a policy is then stopped by the policy. */
+    private static boolean breaksItsColocation(ClusterState state, Hierarchy hierarchy) {
+        var owner = Objects.requireNonNull(state.placementOf(hierarchy.key()).owner());
+        return state.node(owner).mode() == NodeMode.MAINTENANCE
+                && ColocationConstraints.obstacle(state, hierarchy, owner) != null;
     }
 
     private static boolean isSwitchedOver(ClusterState state, Hierarchy hierarchy) {
