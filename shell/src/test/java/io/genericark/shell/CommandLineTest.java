@@ -518,7 +518,7 @@ class CommandLineTest {
     void whatIsGuessedAboutAKitIsShownWithItsLine() {
         var guess = new AdminReply.Guess("dns.sh", 4, "verbs = init is assumed", "add it to dns.conf");
         var kit = new AdminReply.Kit(
-                "dns", "1", "", "dns.sh", List.of(), List.of(), List.of(), 1, 1, 1, 1, 0, List.of(guess));
+                "dns", "1", "", "dns.sh", List.of(), List.of(), List.of(), 1, 1, 1, 1, 0, List.of(guess), false);
         cluster.kits = new AdminReply.KitList(List.of(kit), List.of(), List.of());
 
         assertThat(ark("kit", "show", "dns").out())

@@ -308,15 +308,16 @@ public sealed interface AdminReply {
             long checkTimeoutMillis,
             long recoverTimeoutMillis,
             long releaseMillis,
-            List<Guess> guesses) {
+            List<Guess> guesses,
+            boolean acceptsUndeclared) {
         public Kit {
-            guesses = guesses == null ? List.of() : List.copyOf(guesses); // a node of 0.4.0 sends none
+            guesses = List.copyOf(guesses);
             abilities = List.copyOf(abilities);
             needs = List.copyOf(needs);
             parameters = List.copyOf(parameters);
         }
 
-        /** A kit about which nothing was guessed. */
+        /** A kit about which nothing was guessed, and which accepts only what it declares. */
         public Kit(
                 String name,
                 String version,
@@ -343,7 +344,8 @@ public sealed interface AdminReply {
                     checkTimeoutMillis,
                     recoverTimeoutMillis,
                     releaseMillis,
-                    List.of());
+                    List.of(),
+                    false);
         }
     }
 
@@ -354,15 +356,35 @@ public sealed interface AdminReply {
         }
     }
 
-    /** One parameter of a kit; {@code defaultText} is empty when there is none, and {@code choices} when its values cannot be listed. */
+    /**
+     * One parameter of a kit; {@code defaultText} is empty when there is none, and {@code choices} when its values cannot be listed.
+     *
+     * @param advisory whether all this is only the documentation of an agent, which gets any value and no default
+     */
     record Parameter(
-            String name, String type, boolean required, String defaultText, String help, List<String> choices) {
+            String name,
+            String type,
+            boolean required,
+            String defaultText,
+            String help,
+            List<String> choices,
+            boolean advisory) {
         public Parameter {
             choices = List.copyOf(choices);
         }
 
+        public Parameter(
+                String name, String type, boolean required, String defaultText, String help, List<String> choices) {
+            this(name, type, required, defaultText, help, choices, false);
+        }
+
         public Parameter(String name, String type, boolean required, String defaultText, String help) {
             this(name, type, required, defaultText, help, List.of());
+        }
+
+        /** Whether a resource without it is refused. */
+        public boolean mustBeGiven() {
+            return required && !advisory;
         }
     }
 

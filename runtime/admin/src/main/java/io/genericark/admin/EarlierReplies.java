@@ -27,12 +27,9 @@ final class EarlierReplies {
                 object.put("allNodes", false).put("previous", "");
             }
         });
-        reply.path("kits")
-                .forEach(kit -> kit.path("parameters").forEach(parameter -> {
-                    if (parameter instanceof ObjectNode object && !object.has("choices")) {
-                        object.putArray("choices");
-                    }
-                }));
+        if (reply.has("families")) {
+            reply.path("kits").forEach(EarlierReplies::completeKit);
+        }
         if (reply.path("node") instanceof ObjectNode report) {
             if (!report.has("store")) {
                 report.putObject("store").put("text", "").put("votes", 0);
@@ -42,6 +39,27 @@ final class EarlierReplies {
             }
             addText(report, "upgrade");
             report.path("peers").forEach(peer -> addText(peer, "version"));
+        }
+    }
+
+    private static void completeKit(JsonNode kit) {
+        addList(kit, "guesses");
+        addFalse(kit, "acceptsUndeclared");
+        kit.path("parameters").forEach(parameter -> {
+            addList(parameter, "choices");
+            addFalse(parameter, "advisory");
+        });
+    }
+
+    private static void addList(JsonNode node, String property) {
+        if (node instanceof ObjectNode object && !object.has(property)) {
+            object.putArray(property);
+        }
+    }
+
+    private static void addFalse(JsonNode node, String property) {
+        if (node instanceof ObjectNode object && !object.has(property)) {
+            object.put(property, false);
         }
     }
 

@@ -64,16 +64,34 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     }
 
     HostUnderTest(Path directory, ScriptDirectories scripts, Python python) throws IOException {
+        this(directory, settings(directory, scripts, python, usualAdapters(directory)));
+    }
+
+    private HostUnderTest(Path directory, HostSettings settings) throws IOException {
         this.directory = directory;
-        client = KitHostClient.start(KitHostLaunch.ofThisJvm(settings(directory, scripts, python), guard), this);
+        client = KitHostClient.start(KitHostLaunch.ofThisJvm(settings, guard), this);
         lease(Duration.ofHours(1));
     }
 
-    static HostSettings settings(Path directory, Path scripts, Python python) {
-        return settings(directory, ScriptDirectories.only(scripts), python);
+    /** With the OCF agents below this root instead of the machine's. */
+    static HostUnderTest withAgents(Path directory, Path ocfRoot) throws IOException {
+        AdapterSettings usual = usualAdapters(directory);
+        var adapters = new AdapterSettings(ocfRoot, usual.systemctl(), usual.work(), usual.state());
+        return new HostUnderTest(
+                directory,
+                settings(directory, ScriptDirectories.only(directory.resolve("scripts")), Python.AUTO, adapters));
     }
 
-    private static HostSettings settings(Path directory, ScriptDirectories scripts, Python python) {
+    static HostSettings settings(Path directory, Path scripts, Python python) {
+        return settings(directory, ScriptDirectories.only(scripts), python, usualAdapters(directory));
+    }
+
+    private static AdapterSettings usualAdapters(Path directory) {
+        return AdapterSettings.usual(directory.resolve("work"), directory.resolve("state"));
+    }
+
+    private static HostSettings settings(
+            Path directory, ScriptDirectories scripts, Python python, AdapterSettings adapters) {
         return new HostSettings(
                 "node-a",
                 List.of(new PeerNode("node-b", "10.0.0.2"), new PeerNode("node-c", "10.0.0.3")),
@@ -83,7 +101,7 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
                 directory.resolve("letgo"),
                 directory.resolve("secrets"),
                 directory.resolve("state"),
-                AdapterSettings.usual(directory.resolve("work"), directory.resolve("state")),
+                adapters,
                 LONGEST_CALL,
                 python);
     }

@@ -58,7 +58,11 @@ public final class ResourceText {
         var values = new TreeMap<>(resource.parameters());
         known.stream()
                 .filter(each -> !each.defaultText().isEmpty())
-                .forEach(each -> values.putIfAbsent(each.name(), layout.say("{} (default)", each.defaultText())));
+                .forEach(each -> values.putIfAbsent(
+                        each.name(),
+                        each.advisory()
+                                ? layout.say("{} (documented default)", each.defaultText())
+                                : layout.say("{} (default)", each.defaultText())));
         values.forEach((name, value) -> line(Message.of("parameter {}", name), value));
         resource.nodeParameters()
                 .forEach((node, own) ->

@@ -5,6 +5,7 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.Preflight;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -19,6 +20,7 @@ import java.util.TreeSet;
  * @param policy the IAM policy that it needs, as JSON; empty for a kit that does not use AWS
  * @param findings mistakes in its jar that do not keep it from loading
  * @param guesses the defaults that its code has decided
+ * @param agentParameters present if it hands its parameters on to an agent
  */
 public record KitInfo(
         KitDescriptor descriptor,
@@ -28,7 +30,8 @@ public record KitInfo(
         List<String> needs,
         String policy,
         List<Preflight.Finding> findings,
-        List<Guess> guesses) {
+        List<Guess> guesses,
+        Optional<AgentParameters> agentParameters) {
     /** A kit without findings and guesses. */
     public KitInfo(
             KitDescriptor descriptor,
@@ -37,7 +40,7 @@ public record KitInfo(
             String hash,
             List<String> needs,
             String policy) {
-        this(descriptor, abilities, source, hash, needs, policy, List.of(), List.of());
+        this(descriptor, abilities, source, hash, needs, policy, List.of(), List.of(), Optional.empty());
     }
 
     public KitInfo {
@@ -45,5 +48,10 @@ public record KitInfo(
         guesses = List.copyOf(guesses);
         needs = List.copyOf(needs);
         abilities = Collections.unmodifiableSortedSet(new TreeSet<>(abilities));
+    }
+
+    /** Whether the declaration of this parameter is only the documentation of an agent. */
+    public boolean isAdvisory(String parameter) {
+        return agentParameters.filter(agent -> agent.isAdvisory(parameter)).isPresent();
     }
 }

@@ -3,12 +3,17 @@ package io.genericark.kithost.adapter;
 import io.genericark.api.KitContext;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.KitException;
+import io.genericark.api.ParameterSpec;
 import io.genericark.api.RecoveryKit;
+import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.child.ActionProcesses;
 import io.genericark.kithost.child.Children;
 import io.genericark.process.FileAccess;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The base of all adapters. Restore and recover check the gate and register their release step before they start anything.
@@ -37,6 +42,17 @@ public abstract class AdapterKit implements RecoveryKit {
     /** The description with what is known only by asking this machine. */
     KitDescriptor describe() throws KitException, InterruptedException {
         return descriptor;
+    }
+
+    /** Present if the kit hands its parameters on to an agent. {@code ctx.parameters()} then has only the given ones and the kit's own. */
+    public Optional<AgentParameters> agentParameters() {
+        return Optional.empty();
+    }
+
+    /** What the parameters of an action are checked against, if these are given. */
+    public final List<ParameterSpec> enforced(Collection<String> given) {
+        List<ParameterSpec> declared = descriptor.parameters();
+        return agentParameters().map(agent -> agent.enforced(declared, given)).orElse(declared);
     }
 
     /** Registers the release step, before anything is put in service. */

@@ -78,7 +78,16 @@ public final class Adapters {
      */
     public KitInfo describe(String name) throws KitException, InterruptedException {
         AdapterKit kit = find(name);
-        return new KitInfo(kit.describe(), new TreeSet<>(kit.abilities()), kit.source(), kit.hash(), List.of(), "");
+        return new KitInfo(
+                kit.describe(),
+                new TreeSet<>(kit.abilities()),
+                kit.source(),
+                kit.hash(),
+                List.of(),
+                "",
+                List.of(),
+                List.of(),
+                kit.agentParameters());
     }
 
     /** Everything on this machine that can be adapted now. */

@@ -1,7 +1,6 @@
 package io.genericark.kithost.adapter;
 
 import io.genericark.api.KitContext;
-import io.genericark.api.ParameterSpec;
 import io.genericark.kitclient.protocol.AdapterSettings;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -66,8 +65,8 @@ record OcfAgent(String provider, String type, Path program, AdapterSettings sett
     }
 
     /**
-     * The environment of one action of a resource. A parameter with the agent's own default value is left out, as if it had
-     * not been set.
+     * The environment of one action of a resource. It has the parameters that were given, and no defaults. A name with a hyphen is no
+     * shell variable and keeps the agent out of its control group, so it is passed only to an agent that declares it.
      *
      * @param action the agent's word for it, such as {@code monitor}
      * @param timeoutMillis the time that the agent has
@@ -78,15 +77,12 @@ record OcfAgent(String provider, String type, Path program, AdapterSettings sett
         Map<String, String> environment = environment();
         environment.put("OCF_RESOURCE_INSTANCE", ctx.tag());
         environment.put("OCF_CHECK_LEVEL", "0");
-        for (ParameterSpec spec : metaData.descriptor().parameters()) {
-            if (spec.name().equals(OcfMetaData.CHECK_LEVEL) || spec.equals(PromotableAgent.CHOICE)) {
-                continue;
+        ctx.parameters().asTexts().forEach((name, text) -> {
+            if (metaData.agentParameters().isAdvisory(name)
+                    && (ReleaseScript.isVariable(name) || metaData.declares(name))) {
+                environment.put("OCF_RESKEY_" + name, text);
             }
-            ctx.parameters()
-                    .find(spec.name())
-                    .filter(text -> !text.equals(spec.defaultText().orElse("")))
-                    .ifPresent(text -> environment.put("OCF_RESKEY_" + spec.name(), text));
-        }
+        });
         environment.put("OCF_RESKEY_CRM_meta_name", action);
         environment.put("OCF_RESKEY_CRM_meta_timeout", Long.toString(timeoutMillis));
         environment.put("OCF_RESKEY_CRM_meta_interval", Long.toString(intervalMillis));
@@ -129,9 +125,10 @@ record OcfAgent(String provider, String type, Path program, AdapterSettings sett
             variables.putAll(onlyInstance(ctx));
             command = "sh -c '\"$0\" demote; \"$0\" stop' " + program;
         }
+        String env = variables.keySet().stream().allMatch(ReleaseScript::isVariable) ? "" : "env ";
         return variables.entrySet().stream()
                 .map(each -> each.getKey() + "=" + ReleaseScript.quoted(each.getValue()) + " ")
-                .collect(Collectors.joining("", "OCF_ROOT=" + settings.ocfRoot() + " ", command));
+                .collect(Collectors.joining("", env + "OCF_ROOT=" + settings.ocfRoot() + " ", command));
     }
 
     /** Where agents keep small files until the next reboot. */

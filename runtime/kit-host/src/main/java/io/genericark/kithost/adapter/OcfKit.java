@@ -8,6 +8,7 @@ import io.genericark.api.KitException;
 import io.genericark.api.Preflight;
 import io.genericark.api.StandbyCheck;
 import io.genericark.kitclient.plugins.ContentHash;
+import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.ChildResult;
@@ -57,6 +58,11 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
             abilities.add(Ability.NO_CHECK_AFTER_REMOVE);
         }
         return Set.copyOf(abilities);
+    }
+
+    @Override
+    public Optional<AgentParameters> agentParameters() {
+        return Optional.of(metaData.agentParameters());
     }
 
     private List<Integer> depths() {

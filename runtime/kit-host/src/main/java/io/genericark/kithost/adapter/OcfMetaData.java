@@ -4,6 +4,7 @@ import io.genericark.api.ActionTimeouts;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
+import io.genericark.kitclient.protocol.AgentParameters;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -30,14 +32,27 @@ import org.xml.sax.helpers.DefaultHandler;
  * loaded.
  *
  * @param descriptor the description of the resulting kit
+ * @param agentParameters which of the kit's parameters are the agent's
  * @param actions its actions other than start, stop and monitor
  * @param depths its levels of monitor other than 0, ascending
  * @param checkEvery the interval at which it wants to be monitored
  */
-record OcfMetaData(KitDescriptor descriptor, Set<String> actions, List<Integer> depths, Duration checkEvery) {
+record OcfMetaData(
+        KitDescriptor descriptor,
+        AgentParameters agentParameters,
+        Set<String> actions,
+        List<Integer> depths,
+        Duration checkEvery) {
 
     /** The kit's own parameter, which is not passed to the agent as one of its own. */
     static final String CHECK_LEVEL = "check-level";
+
+    private static final List<ParameterSpec> OWN = List.of(ParameterSpec.optional(
+                    CHECK_LEVEL,
+                    ParameterType.INTEGER,
+                    "0",
+                    "how deeply quickCheck looks: OCF_CHECK_LEVEL of the agent's monitor, usually 0, 10 or 20")
+            .within(0, 100));
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
     private static final Pattern TIME = Pattern.compile("\\s*([0-9]{1,9})\\s*(ms|msec|s|sec|m|min|h|hr)?\\s*");
@@ -79,14 +94,17 @@ record OcfMetaData(KitDescriptor descriptor, Set<String> actions, List<Integer> 
             }
         }
         Set<String> actions = new HashSet<>(timeouts.keySet());
+        List<ParameterSpec> own = new ArrayList<>(OWN);
+        own.addAll(added);
         KitDescriptor descriptor = new KitDescriptor(
                 name,
                 version(agent),
                 text(agent, "shortdesc"),
-                parameters(agent, added),
+                parameters(agent, own),
                 timeouts(timeouts).withRelease(release));
         return new OcfMetaData(
                 descriptor,
+                new AgentParameters(names(own)),
                 actions,
                 List.copyOf(depths),
                 Optional.ofNullable(intervals.get("monitor"))
@@ -121,30 +139,37 @@ record OcfMetaData(KitDescriptor descriptor, Set<String> actions, List<Integer> 
         return !attribute.isEmpty() ? attribute : element.isEmpty() ? "0" : element;
     }
 
-    private static List<ParameterSpec> parameters(Element agent, List<ParameterSpec> added) {
+    /** Leaves out a declaration that repeats a name, or whose name no parameter can have. */
+    private static List<ParameterSpec> parameters(Element agent, List<ParameterSpec> own) {
         List<ParameterSpec> specs = new ArrayList<>();
+        Set<String> taken = new HashSet<>(names(own));
         for (Element parameter : below(agent, "parameters", "parameter")) {
-            specs.add(parameter(parameter));
+            String name = parameter.getAttribute("name");
+            if (AgentParameters.isValidName(name) && taken.add(name)) {
+                specs.add(parameter(parameter));
+            }
         }
-        specs.add(ParameterSpec.optional(
-                        CHECK_LEVEL,
-                        ParameterType.INTEGER,
-                        "0",
-                        "how deeply quickCheck looks: OCF_CHECK_LEVEL of the agent's monitor, usually 0, 10 or 20")
-                .within(0, 100));
-        specs.addAll(added);
+        specs.addAll(own);
         return specs;
     }
 
-    /** Agents read text. A declared boolean or number is validated only if the agent's own default has that type. */
+    private static Set<String> names(List<ParameterSpec> specs) {
+        return specs.stream().map(ParameterSpec::name).collect(Collectors.toSet());
+    }
+
+    /** Whether the agent declares this parameter. */
+    boolean declares(String name) {
+        return names(descriptor.parameters()).contains(name);
+    }
+
+    /** Agents read text. A declared boolean or number counts only if the agent's own default has that type. */
     private static ParameterSpec parameter(Element parameter) {
         String name = parameter.getAttribute("name");
         Optional<Element> content = children(parameter, "content").stream().findFirst();
         String declared =
                 content.map(element -> element.getAttribute("default")).orElse("");
         String help = help(parameter);
-        boolean required =
-                declared.isEmpty() && List.of("1", "true", "yes").contains(parameter.getAttribute("required"));
+        boolean required = List.of("1", "true", "yes").contains(parameter.getAttribute("required"));
         String type = content.map(element -> element.getAttribute("type")).orElse("string");
         ParameterSpec number = spec(name, ParameterType.INTEGER, required, "", help);
         if (type.equals("integer")
@@ -158,12 +183,13 @@ record OcfMetaData(KitDescriptor descriptor, Set<String> actions, List<Integer> 
     }
 
     private static ParameterSpec spec(String name, ParameterType type, boolean required, String declared, String help) {
-        if (required) {
-            return ParameterSpec.required(name, type, help);
-        }
-        return declared.isEmpty()
-                ? ParameterSpec.optional(name, type, help)
-                : ParameterSpec.optional(name, type, declared, help);
+        return new ParameterSpec(
+                name,
+                type,
+                required ? ParameterSpec.Requirement.REQUIRED : ParameterSpec.Requirement.OPTIONAL,
+                Optional.of(declared).filter(text -> !text.isEmpty()),
+                new ParameterSpec.Bounds.Any(),
+                help);
     }
 
     private static String help(Element parameter) {

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * A small shell script that the guard runs to stop a resource. It sets an environment and runs the commands. It may contain passwords
@@ -21,11 +22,19 @@ import java.util.TreeMap;
  */
 public final class ReleaseScript {
 
+    private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
     private final StringBuilder text = new StringBuilder("#!/bin/sh\n");
 
-    /** Exports variables, sorted by name. */
+    /** Whether a shell can export this name. Any other would end the script. */
+    static boolean isVariable(String name) {
+        return VARIABLE.matcher(name).matches();
+    }
+
+    /** Exports variables, sorted by name. Names that a shell cannot export are left out. */
     public ReleaseScript environment(Map<String, String> environment) {
         environment.entrySet().stream()
+                .filter(each -> isVariable(each.getKey()))
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(each -> text.append("export ")
                         .append(each.getKey())
@@ -37,12 +46,13 @@ public final class ReleaseScript {
 
     /** Exports variables that are read from files when the script runs, so that it contains no copy of a secret. */
     public ReleaseScript secrets(Map<String, Path> files) {
-        new TreeMap<>(files)
-                .forEach((name, file) -> text.append("export ")
-                        .append(name)
-                        .append("=\"$(cat ")
-                        .append(quoted(file.toAbsolutePath().toString()))
-                        .append(")\"\n"));
+        var exported = new TreeMap<>(files);
+        exported.keySet().removeIf(name -> !isVariable(name));
+        exported.forEach((name, file) -> text.append("export ")
+                .append(name)
+                .append("=\"$(cat ")
+                .append(quoted(file.toAbsolutePath().toString()))
+                .append(")\"\n"));
         return this;
     }
 

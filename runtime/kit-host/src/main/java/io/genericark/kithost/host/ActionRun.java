@@ -21,6 +21,7 @@ import io.genericark.kitclient.protocol.Outcome;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.secrets.Masking;
 import io.genericark.kitclient.secrets.SecretParameters;
+import io.genericark.kithost.adapter.AdapterKit;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.calls.LocalCheck;
 import io.genericark.kithost.child.JarProcesses;
@@ -194,7 +195,12 @@ final class ActionRun implements HostContext {
             if (isPreflight && !unreadable.isEmpty()) {
                 return KitCall.Answer.examined(unreadable);
             }
-            parameters = Parameters.of(kit.descriptor().parameters(), secretParameters.read(masking));
+            Map<String, String> given = secretParameters.read(masking);
+            parameters = Parameters.of(
+                    kit instanceof AdapterKit adapter
+                            ? adapter.enforced(given.keySet())
+                            : kit.descriptor().parameters(),
+                    given);
         } catch (Throwable e) {
             return beforeTheKit(whenThrown(e));
         }

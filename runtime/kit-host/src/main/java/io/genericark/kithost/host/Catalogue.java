@@ -251,7 +251,8 @@ public final class Catalogue {
                         needs(only.kit()),
                         IamPolicy.of(only.kit()),
                         jars.find(name).map(JarKits.LoadedJar::findings).orElse(List.of()),
-                        guesses(only)));
+                        guesses(only),
+                        Optional.empty()));
             } else {
                 same.forEach(each -> refused.add(new RefusedFile(each.source(), duplicate(name, same))));
             }

@@ -59,7 +59,7 @@ class FilesystemTest extends RecoveryKitContract {
     }
 
     private ContractContext resource(String tag, Path directory, String checkLevel) throws Exception {
-        return ContractContext.open(
+        return Machine.resource(
                 kit(),
                 tag,
                 Map.of(

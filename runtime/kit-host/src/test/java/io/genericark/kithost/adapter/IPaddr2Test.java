@@ -71,7 +71,7 @@ class IPaddr2Test extends RecoveryKitContract {
     }
 
     private ContractContext resource(String tag, String ip) throws Exception {
-        return ContractContext.open(kit(), tag, Map.of("ip", ip, "arp_count", "1"));
+        return Machine.resource(kit(), tag, Map.of("ip", ip, "arp_count", "1"));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.genericark.api.ContractContext;
 import io.genericark.api.KitException;
 import io.genericark.api.LetGoStep;
 import io.genericark.api.RecoveryKit;
@@ -51,6 +52,11 @@ record Machine(Path directory) {
 
     RecoveryKit kit(String name) throws KitException, InterruptedException {
         return adapters().find(name);
+    }
+
+    /** A resource with the parameters that a kit-host would give this kit. */
+    static ContractContext resource(RecoveryKit kit, String tag, Map<String, String> given) throws KitException {
+        return ContractContext.of(tag, ((AdapterKit) kit).enforced(given.keySet()), given);
     }
 
     /** An agent of the test's own; given without its first line. */

@@ -64,7 +64,7 @@ class NginxTest {
         RecoveryKit kit = machine.kit("ocf:heartbeat:nginx");
         String url = "http://127.0.0.1:" + port + "/";
         ContractContext resource =
-                ContractContext.open(kit, "web", Map.of("configfile", configuration.toString(), "status10url", url));
+                Machine.resource(kit, "web", Map.of("configfile", configuration.toString(), "status10url", url));
         assertThat(((Preflight) kit).preflight(resource))
                 .extracting(Preflight.Finding::severity)
                 .containsExactly(Preflight.Severity.OK);

@@ -351,9 +351,10 @@ class OcfKitTest {
                         "OCF_RESOURCE_PROVIDER=heartbeat",
                         "OCF_RESKEY_data_dir=/d'a ta",
                         "OCF_RESKEY_force=yes",
+                        "OCF_RESKEY_port=80",
                         "OCF_RESKEY_CRM_meta_interval=0",
                         "OCF_RESKEY_CRM_meta_on_node=node-a")
-                .noneMatch(line -> line.startsWith("OCF_RESKEY_port=")) // as the agent's own default says
+                .noneMatch(line -> line.startsWith("OCF_RESKEY_odd=")) // not given
                 .anyMatch(line -> line.matches("OCF_RESKEY_CRM_meta_timeout=[0-9]+"));
         assertThat(environment("monitor")).contains("OCF_RESKEY_CRM_meta_interval=7000", "OCF_CHECK_LEVEL=0");
     }
@@ -475,7 +476,7 @@ class OcfKitTest {
             throws Exception {
         machine.agent(name, AGENT.replace("@DIR@", directory.toString()));
         RecoveryKit kit = machine.kit("ocf:heartbeat:" + name);
-        ContractContext resource = ContractContext.open(kit, "db", Map.of("data_dir", "/data"));
+        ContractContext resource = Machine.resource(kit, "db", Map.of("data_dir", "/data"));
         kit.restore(resource);
 
         Machine.release(resource.letGoSteps().getFirst());
@@ -526,7 +527,7 @@ class OcfKitTest {
     }
 
     private ContractContext resource(Map<String, String> given) throws Exception {
-        return ContractContext.open(machine.kit(NAME), "db", given);
+        return Machine.resource(machine.kit(NAME), "db", given);
     }
 
     private void write(String name, String text) throws IOException {

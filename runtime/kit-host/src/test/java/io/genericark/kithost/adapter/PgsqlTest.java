@@ -43,7 +43,7 @@ class PgsqlTest {
     void postgresqlAnswersWhileInServiceAndIsRecoveredAndEndsWithItsRight(@TempDir Path directory) throws Exception {
         initialize(directory);
         RecoveryKit kit = new Machine(directory).wrapped("pgsql", "").kit("ocf:heartbeat:pgsql");
-        ContractContext resource = ContractContext.open(kit, "db", parameters());
+        ContractContext resource = Machine.resource(kit, "db", parameters());
         try {
             kit.restore(resource);
             assertThat(answer()).isEqualTo("42");
@@ -117,7 +117,7 @@ class PgsqlTest {
     private ContractContext promotable(RecoveryKit kit, String node) throws KitException {
         Map<String, String> given = new HashMap<>(parameters());
         given.putAll(Map.of("rep_mode", "async", "node_list", node, "master_ip", "127.0.0.1", "tmpdir", home + "/tmp"));
-        return ContractContext.open(kit, "db", given).on(node).within(Duration.ofMinutes(2));
+        return Machine.resource(kit, "db", given).on(node).within(Duration.ofMinutes(2));
     }
 
     private Map<String, String> parameters() {

@@ -353,7 +353,7 @@ class PromotionTest {
             String[] parts = each.split("=", 2);
             given.put(parts[0], parts[1]);
         }
-        return ContractContext.open(of, "db", given);
+        return Machine.resource(of, "db", given);
     }
 
     private void write(String name, String text) throws IOException {

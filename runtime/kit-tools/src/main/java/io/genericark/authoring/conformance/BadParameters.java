@@ -3,6 +3,7 @@ package io.genericark.authoring.conformance;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterSpec.Bounds;
 import io.genericark.api.ParameterType;
+import io.genericark.kitclient.protocol.KitInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,16 @@ final class BadParameters {
         }
     }
 
-    /** All variants that can be derived. */
-    static List<Bad> of(List<ParameterSpec> specs, Map<String, String> good) {
+    /** All variants that can be derived. What an agent declares, or does not, makes no parameter invalid. */
+    static List<Bad> of(KitInfo kit, Map<String, String> good) {
         List<Bad> all = new ArrayList<>();
-        all.add(with(good, "no-such-parameter", "x", "an unknown parameter"));
-        for (ParameterSpec spec : specs) {
+        if (kit.agentParameters().isEmpty()) {
+            all.add(with(good, "no-such-parameter", "x", "an unknown parameter"));
+        }
+        for (ParameterSpec spec : kit.descriptor().parameters()) {
+            if (kit.isAdvisory(spec.name())) {
+                continue;
+            }
             wrongType(spec).ifPresent(text -> all.add(with(good, spec.name(), text, spec.name() + "=" + text)));
             outOfBounds(spec).ifPresent(text -> all.add(with(good, spec.name(), text, spec.name() + "=" + text)));
             if (spec.requirement() == ParameterSpec.Requirement.REQUIRED) {

@@ -14,8 +14,8 @@ final class RefusalChecks {
     private RefusalChecks() {}
 
     static String ofBadParameters(KitFixture fixture) throws Exception {
-        List<BadParameters.Bad> all = BadParameters.of(
-                fixture.kit().descriptor().parameters(), fixture.subject().parameters());
+        List<BadParameters.Bad> all =
+                BadParameters.of(fixture.kit(), fixture.subject().parameters());
         for (BadParameters.Bad bad : all) {
             FromHost.Finished finished =
                     fixture.act(KitAction.RESTORE, bad.parameters(), fixture.timeout(KitAction.RESTORE));

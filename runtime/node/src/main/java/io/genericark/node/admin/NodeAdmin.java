@@ -412,7 +412,7 @@ final class NodeAdmin implements AdminService {
                 info.source(),
                 info.abilities().stream().map(Ability::name).toList(),
                 info.needs(),
-                d.parameters().stream().map(NodeAdmin::parameter).toList(),
+                d.parameters().stream().map(spec -> parameter(info, spec)).toList(),
                 d.timeouts().restore().toMillis(),
                 d.timeouts().remove().toMillis(),
                 d.timeouts().quickCheck().toMillis(),
@@ -420,17 +420,19 @@ final class NodeAdmin implements AdminService {
                 d.timeouts().release().toMillis(),
                 info.guesses().stream()
                         .map(guess -> new AdminReply.Guess(guess.file(), guess.line(), guess.text(), guess.next()))
-                        .toList());
+                        .toList(),
+                info.agentParameters().isPresent());
     }
 
-    private static AdminReply.Parameter parameter(ParameterSpec spec) {
+    private static AdminReply.Parameter parameter(KitInfo kit, ParameterSpec spec) {
         return new AdminReply.Parameter(
                 spec.name(),
                 spec.type().name(),
                 spec.requirement() == ParameterSpec.Requirement.REQUIRED,
                 spec.defaultText().orElse(""),
                 spec.help(),
-                choices(spec));
+                choices(spec),
+                kit.isAdvisory(spec.name()));
     }
 
     private static List<String> choices(ParameterSpec spec) {

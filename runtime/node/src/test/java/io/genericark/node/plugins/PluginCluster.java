@@ -219,7 +219,8 @@ final class PluginCluster implements AutoCloseable {
                         List.of(),
                         "",
                         file.version().equals(INCOMPLETE) ? List.of(MISSING_CLASS) : List.of(),
-                        List.of());
+                        List.of(),
+                        Optional.empty());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

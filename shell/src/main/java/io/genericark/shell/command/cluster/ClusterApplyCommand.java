@@ -1,6 +1,8 @@
 package io.genericark.shell.command.cluster;
 
 import io.genericark.core.resource.Resource;
+import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.ParameterWarnings;
 import io.genericark.shell.command.common.Plans;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
@@ -58,7 +60,9 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
     public Integer call() throws InterruptedException {
         var snapshot = snapshot();
         Plans.requireQuorum(snapshot);
-        var wanted = DefinitionFile.read(file, snapshot, new InMemoryKits(ark().node(), kits(snapshot)), grammar);
+        var kits = new InMemoryKits(ark().node(), kits(snapshot));
+        var wanted = DefinitionFile.read(file, snapshot, kits, grammar);
+        warnOfParameters(wanted, kits);
         var changes = find(snapshot, wanted);
         var plans = new ChangePlans(ark(), file.toString(), again(), true);
         if (plan) {
@@ -75,6 +79,21 @@ final class ClusterApplyCommand extends Subcommand implements Callable<Integer> 
             requireUnchanged(changes, wanted);
         }
         return plans.make(snapshot, changes, wait);
+    }
+
+    private void warnOfParameters(Definition wanted, InMemoryKits kits) {
+        wanted.resources()
+                .forEach((tag, resource) -> kits.answered(resource.kit())
+                        .ifPresent(kit -> new ParameterWarnings(kit, tag)
+                                .ofAll(NodeParameters.of(resource))
+                                .forEach(this::tell)));
+        var fencing = wanted.fencing();
+        if (fencing != null) {
+            kits.answered(fencing.kit())
+                    .ifPresent(kit -> new ParameterWarnings(kit, "fencing")
+                            .ofAll(NodeParameters.of(fencing))
+                            .forEach(this::tell));
+        }
     }
 
     private ChangePlan find(ClusterSnapshot snapshot, Definition wanted) {

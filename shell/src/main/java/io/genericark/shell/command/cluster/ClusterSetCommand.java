@@ -4,12 +4,16 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command.SetFencing;
 import io.genericark.core.command.Command.SetTiming;
 import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.command.common.KitCheck;
+import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.ParameterWarnings;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
 import io.genericark.shell.command.syntax.FencingSyntax;
 import io.genericark.shell.command.syntax.TimingSyntax;
+import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.FencingView;
 import io.genericark.shell.view.ReconfigurationView;
 import java.time.Duration;
@@ -18,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,15 +110,18 @@ final class ClusterSetCommand extends Subcommand {
             return submitter.service(new SetFencing(null), wait, FencingView::checked);
         }
         var found = KitCheck.find(ark().node().kitsToUse(kit), kit);
-        return submitter.service(
-                seen -> new SetFencing(FencingSyntax.parse(
-                        found,
-                        words == null ? List.of() : words,
-                        mode,
-                        attempt == null ? null : attempt.toMillis(),
-                        seen.state())),
-                wait,
-                FencingView::checked);
+        Function<ClusterSnapshot, FencingSettings> settings = seen -> FencingSyntax.parse(
+                found,
+                words == null ? List.of() : words,
+                mode,
+                attempt == null ? null : attempt.toMillis(),
+                seen.state());
+        if (found.acceptsUndeclared()) {
+            new ParameterWarnings(found, "fencing")
+                    .ofAll(NodeParameters.of(settings.apply(snapshot())))
+                    .forEach(this::tell);
+        }
+        return submitter.service(seen -> new SetFencing(settings.apply(seen)), wait, FencingView::checked);
     }
 
     /** Profiles and settings of the timing, for completion. */

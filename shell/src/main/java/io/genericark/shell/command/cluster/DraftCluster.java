@@ -99,13 +99,17 @@ public final class DraftCluster {
                                 it.type().name(),
                                 !fences && it.requirement() == ParameterSpec.Requirement.REQUIRED,
                                 it.defaultText().orElse(""),
-                                it.help()))
+                                it.help(),
+                                List.of(),
+                                info.isAdvisory(it.name())))
                         .toList(),
                 timeouts.restore().toMillis(),
                 timeouts.remove().toMillis(),
                 timeouts.quickCheck().toMillis(),
                 timeouts.recover().toMillis(),
-                timeouts.release().toMillis());
+                timeouts.release().toMillis(),
+                List.of(),
+                info.agentParameters().isPresent());
     }
 
     private static NodeReport report(NodeId self) {

@@ -5,25 +5,27 @@ import io.genericark.admin.AdminReply.KitList;
 import io.genericark.admin.AdminReply.Parameter;
 import io.genericark.admin.AdminRequest;
 import io.genericark.core.resource.Policy;
+import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.session.NodeAccess;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * The kits for a definition file: those of the node and, for some names, those that the node lacks. The latter are as the file uses them:
  * they have the parameters that the command at hand gives. For one thread.
  */
 final class InMemoryKits implements Function<AdminRequest, KitList> {
-    /** As the parameters of every kit. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
 
     private final NodeAccess node;
     private final Set<String> trusted;
+    private final Map<String, Kit> answered = new HashMap<>();
     private List<String> command = List.of();
 
     /** @param trusted the names of kits that the node need not have */
@@ -39,7 +41,14 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
 
     @Override
     public KitList apply(AdminRequest request) {
-        return request instanceof AdminRequest.OneKit(String name) ? one(name) : all();
+        var answer = request instanceof AdminRequest.OneKit(String name) ? one(name) : all();
+        answer.kits().forEach(kit -> answered.put(kit.name(), kit));
+        return answer;
+    }
+
+    /** A kit as the commands so far have got it. */
+    Optional<Kit> answered(String name) {
+        return Optional.ofNullable(answered.get(name));
     }
 
     private KitList one(String name) {
@@ -72,7 +81,7 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
                 .filter(word -> word.indexOf('=') > 0)
                 .map(word -> word.substring(0, word.indexOf('=')))
                 .map(parameter -> parameter.substring(parameter.indexOf('/') + 1))
-                .filter(NAME.asMatchPredicate())
+                .filter(AgentParameters::isValidName)
                 .distinct()
                 .map(parameter -> new Parameter(parameter, "TEXT", false, "", ""))
                 .toList();

@@ -10,6 +10,7 @@ import io.genericark.core.Message;
 import io.genericark.core.Tag;
 import io.genericark.core.kit.OperatingSystem;
 import io.genericark.core.replication.ReplicationPolicy;
+import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.kitclient.protocol.RefusedFile;
 import io.genericark.kitclient.secrets.SecretParameters;
 import io.genericark.process.Platform;
@@ -22,11 +23,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Checks that a kit exists and gets the parameters that it needs. Pure; a problem is a {@link CommandFailure}. */
+/**
+ * Checks that a kit exists and gets the parameters that it needs. Pure; a problem is a {@link CommandFailure}. The parameters of an agent
+ * get {@link ParameterWarnings} instead.
+ */
 public final class KitCheck {
     private KitCheck() {}
 
@@ -108,25 +110,19 @@ public final class KitCheck {
 
     /** Fails for a parameter that the kit does not have, and for a value of the wrong type. */
     public static void valid(Kit kit, NodeParameters given) {
-        known(kit, names(given));
+        known(kit, given.names());
         readable(kit, given.everywhere());
         given.byNode().values().forEach(own -> readable(kit, own));
     }
 
     /** The parameters that the kit needs and that have no value on any node. */
     private static List<String> missing(Kit kit, NodeParameters given) {
-        var named = names(given);
+        var named = given.names();
         return kit.parameters().stream()
-                .filter(Parameter::required)
+                .filter(Parameter::mustBeGiven)
                 .map(Parameter::name)
                 .filter(p -> !named.contains(p))
                 .toList();
-    }
-
-    private static Set<String> names(NodeParameters given) {
-        var named = new TreeSet<>(given.everywhere().keySet());
-        given.byNode().values().forEach(own -> named.addAll(own.keySet()));
-        return named;
     }
 
     /** Fails if a parameter that the kit needs is not among those that remain. */
@@ -142,7 +138,7 @@ public final class KitCheck {
     public static void readable(Kit kit, Map<String, String> given) {
         for (var parameter : kit.parameters()) {
             Optional.ofNullable(given.get(parameter.name()))
-                    .filter(text -> SecretParameters.secretIn(text).isEmpty())
+                    .filter(_ -> !parameter.advisory())
                     .flatMap(text -> problem(parameter, text))
                     .ifPresent(problem -> {
                         throw Exit.USAGE.failure("kit {}, {}", kit.name(), Message.unstructured(problem));
@@ -150,17 +146,26 @@ public final class KitCheck {
         }
     }
 
-    private static Optional<String> problem(Parameter parameter, String text) {
+    /** A kit checks its choices itself, but an agent may take an unexpected word for "no". */
+    static Optional<String> problem(Parameter parameter, String text) {
+        if (SecretParameters.secretIn(text).isPresent()) {
+            return Optional.empty();
+        }
         return Arrays.stream(ParameterType.values())
                 .filter(t -> t.name().equals(parameter.type()))
                 .findFirst()
-                .flatMap(t -> ParameterSpec.optional(parameter.name(), t, parameter.help())
-                        .problem(text));
+                .map(t -> ParameterSpec.optional(parameter.name(), t, parameter.help()))
+                .map(spec -> parameter.advisory() && !parameter.choices().isEmpty()
+                        ? spec.oneOf(parameter.choices().toArray(String[]::new))
+                        : spec)
+                .flatMap(spec -> spec.problem(text));
     }
 
     public static void known(Kit kit, Collection<String> named) {
         var known = kit.parameters().stream().map(Parameter::name).toList();
-        var unknown = named.stream().filter(p -> !known.contains(p)).toList();
+        var unknown = named.stream()
+                .filter(p -> !known.contains(p) && !(kit.acceptsUndeclared() && AgentParameters.isValidName(p)))
+                .toList();
         if (!unknown.isEmpty()) {
             throw Exit.USAGE.failure("kit {} has no parameter {}.\n{}", kit.name(), unknown, list(kit));
         }

@@ -1,9 +1,15 @@
 package io.genericark.shell.command.common;
 
 import io.genericark.core.NodeId;
+import io.genericark.core.resource.Resource;
+import io.genericark.core.state.FencingSettings;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Parameters as they are written: {@code NAME=VALUE} everywhere, {@code NODE/NAME=VALUE} on one node. */
 public record NodeParameters(
@@ -21,5 +27,27 @@ public record NodeParameters(
             }
         });
         return new NodeParameters(everywhere, byNode);
+    }
+
+    public static NodeParameters of(Resource resource) {
+        return new NodeParameters(resource.parameters(), resource.nodeParameters());
+    }
+
+    public static NodeParameters of(FencingSettings fencing) {
+        return new NodeParameters(fencing.parameters(), fencing.nodeParameters());
+    }
+
+    /** Those that have a value on any node. */
+    public SortedSet<String> names() {
+        var names = new TreeSet<>(everywhere.keySet());
+        byNode.values().forEach(own -> names.addAll(own.keySet()));
+        return names;
+    }
+
+    /** The common value of a parameter, and those of single nodes. */
+    public List<String> values(String name) {
+        return Stream.concat(Stream.of(everywhere), byNode.values().stream())
+                .flatMap(values -> Stream.ofNullable(values.get(name)))
+                .toList();
     }
 }

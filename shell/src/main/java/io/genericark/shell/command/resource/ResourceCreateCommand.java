@@ -18,6 +18,7 @@ import io.genericark.shell.command.cluster.DefinitionFile;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.LocalKits;
 import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.ParameterWarnings;
 import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.ExtensionNames;
@@ -183,6 +184,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
         kits.warnings().stream()
                 .filter(warning -> warning.source().equals(found.source()))
                 .forEach(warning -> tell("warning: {}", Message.unstructured(warning.sentence())));
+        new ParameterWarnings(found, tag).ofAll(given).forEach(this::tell);
         tellLongRelease(resource);
         PasswordHints.of(tag, parameters).forEach(this::tell);
         return exit;

@@ -7,6 +7,7 @@ import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.ParameterWarnings;
 import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Plans;
@@ -117,7 +118,9 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
         var changes = new ArrayList<Amendment>();
         if (!parameters.isEmpty()) {
             var given = NodeParameters.split(parameters);
-            KitCheck.valid(KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit()), given);
+            var kit = KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit());
+            KitCheck.valid(kit, given);
+            new ParameterWarnings(kit, tag).ofGiven(given).forEach(this::tell);
             if (!given.everywhere().isEmpty()) {
                 changes.add(_ -> new Command.SetParameters(tag, given.everywhere()));
             }

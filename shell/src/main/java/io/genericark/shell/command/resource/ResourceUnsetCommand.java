@@ -7,6 +7,7 @@ import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.Lookup;
 import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.common.ParameterWarnings;
 import io.genericark.shell.command.common.Placeholders;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.completion.TagNames;
@@ -41,8 +42,10 @@ final class ResourceUnsetCommand extends Subcommand implements Callable<Integer>
         var written = new TreeMap<String, String>();
         names.forEach(name -> written.put(name, ""));
         var removed = NodeParameters.split(written);
-        KitCheck.optional(
-                KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit()), remaining(resource, removed));
+        var kit = KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit());
+        var remaining = remaining(resource, removed);
+        KitCheck.optional(kit, remaining);
+        new ParameterWarnings(kit, tag).ofMissing(remaining).forEach(this::tell);
         var submitter = submitter();
         if (!removed.everywhere().isEmpty()) {
             submitter.now(new UnsetParameters(

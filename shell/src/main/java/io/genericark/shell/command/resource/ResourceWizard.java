@@ -162,9 +162,11 @@ final class ResourceWizard {
             ark.tell(
                     "To keep it out of the cluster's state, put it into ark.kits.secrets-dir on each node, and answer secret:FILE");
         }
-        var value =
-                dialogue.ask(Message.of("{}", name), parameter.defaultText(), text -> checked(kit, parameter, text));
-        if (!value.equals(parameter.defaultText())) {
+        // an agent may not use the default that it documents, so that value counts if it is typed
+        var byDefault = parameter.advisory() ? "" : parameter.defaultText();
+        var value = dialogue.ask(
+                Message.of("{}", name), byDefault, text -> parameter.advisory() ? text : checked(kit, parameter, text));
+        if (!value.equals(byDefault)) {
             given.put(name, value);
         }
     }

@@ -96,7 +96,7 @@ public final class FencingSyntax {
         for (var node : state.nodes().values()) {
             var given = settings.parametersFor(node.id()).keySet();
             var missing = kit.parameters().stream()
-                    .filter(p -> p.required() && !given.contains(p.name()))
+                    .filter(p -> p.mustBeGiven() && !given.contains(p.name()))
                     .map(AdminReply.Parameter::name)
                     .findFirst();
             if (missing.isPresent() && node.role() == NodeRole.VOTER) {

@@ -62,7 +62,7 @@ public final class ResourceForms {
         return new Form.Field(
                 parameter.name(),
                 parameter.type().toLowerCase(Locale.ROOT).replace('_', ' '),
-                parameter.required(),
+                parameter.mustBeGiven(),
                 PasswordHints.isPassword(parameter.name()),
                 parameter.defaultText(),
                 Message.of(parameter.help()),
