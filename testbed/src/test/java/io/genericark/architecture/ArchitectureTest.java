@@ -49,6 +49,7 @@ class ArchitectureTest {
             "kithost.child.BundledCommands", // shell scripts for OCF agents and LifeKeeper's scripts
             "kithost.files.FileName", // names that are not UTF-8
             "logging.JournalStream",
+            "node.checks.PingCheck",
             "node.common.WatchdogTimeout",
             "store.directory.",
             "systemd.");

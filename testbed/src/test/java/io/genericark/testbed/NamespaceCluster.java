@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -41,13 +42,23 @@ final class NamespaceCluster implements AutoCloseable {
 
     /** Returns when all nodes have joined and reported their kits. */
     void start() throws IOException, InterruptedException {
-        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
-        var key = Files.writeString(root.resolve("cluster.key"), "0123456789abcdef".repeat(3) + "\n");
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        makeSwitch();
+        startNodes(_ -> "");
+    }
+
+    /** The first half of {@link #start}: the network, with only the client on it. */
+    void makeSwitch() throws IOException, InterruptedException {
         addNamespace(name);
         ip(name, "link add switch type bridge");
         ip(name, "addr add " + CLIENT + "/24 dev switch");
         ip(name, "link set switch up");
+    }
+
+    /** The second half, with further settings for each node. */
+    void startNodes(Function<NodeId, String> settings) throws IOException, InterruptedException {
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        var key = Files.writeString(root.resolve("cluster.key"), "0123456789abcdef".repeat(3) + "\n");
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         var members = ScriptCluster.NODES.stream()
                 .map(id -> "{ name = %s, address = \"%2$s:7400\", paths = [\"%2$s:7401\"] }".formatted(id, address(id)))
                 .collect(Collectors.joining(", "));
@@ -59,6 +70,7 @@ final class NamespaceCluster implements AutoCloseable {
                     ark.nodes = [%s]
                     """.formatted(name, key, members));
             node.configureToo("ark.plugins-dir = null");
+            node.configureToo(settings.apply(id));
             node.installIn(addMachine(id));
             nodes.put(id, node);
             node.start();

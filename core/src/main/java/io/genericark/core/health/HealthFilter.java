@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,14 @@ import org.jspecify.annotations.Nullable;
  * Each relapse within a day doubles the hold time. A check without a result changes no verdict, except that services stop leaving: RECOVERING
  * and ANNOUNCED last until the check that caused them answers or is removed. Times count from when the node has seen a verdict committed.
  *
+ * <p>A sickness that another node has at the same time, such as a dead gateway, says little about this machine. It is no relapse, and each
+ * step back takes a tenth of the hold time. That ends if the node hands a service over, so every move still lengthens the next hold.
+ *
  * <p>No I/O and no clock; for one thread.
  */
 public final class HealthFilter {
     private static final int STEPS_OF_HOLD = 5;
+    private static final int STEPS_OF_SHARED_HOLD = 10;
     private static final int MOST_DOUBLINGS = 6;
     private static final long DAY_NANOS = 86_400_000_000_000L;
     private static final Comparator<HealthVerdict> WORST_LAST = Comparator.comparing(HealthVerdict::grade)
@@ -43,6 +48,8 @@ public final class HealthFilter {
     private long quietSinceNanos;
     private long lastSickNanos;
     private int sicknesses;
+    private Set<String> sickElsewhere = Set.of();
+    private boolean isShared;
 
     /** @param verdict null when the check has no result */
     private record Result(@Nullable HealthVerdict verdict, boolean confirmed) {
@@ -73,6 +80,11 @@ public final class HealthFilter {
         results.put(check, Result.UNKNOWN);
     }
 
+    /** The checks by which other running nodes are sick now. */
+    public void sickElsewhere(Set<String> checks) {
+        sickElsewhere = new TreeSet<>(checks);
+    }
+
     /** What to report instead of the committed verdict; empty when that stands. */
     public Optional<HealthVerdict> change(NodeHealth committed, long nowNanos) {
         follow(committed, nowNanos);
@@ -86,8 +98,7 @@ public final class HealthFilter {
             return Optional.of(worst);
         }
 
-        var hold = holdNanos << Math.clamp(sicknesses - 1, 0, MOST_DOUBLINGS);
-        var wait = known.grade() == Grade.RECOVERING ? hold : hold / STEPS_OF_HOLD;
+        var wait = waitNanos(known.grade());
         if (worst.grade() == known.grade()) {
             quietSinceNanos = nowNanos;
             var isNews = !worst.check().equals(known.check()) || worst.leaveMillis() != known.leaveMillis();
@@ -102,6 +113,14 @@ public final class HealthFilter {
                 : Optional.of(committed.sick() ? known.recovering() : worst);
     }
 
+    private long waitNanos(Grade grade) {
+        if (isShared) {
+            return holdNanos / STEPS_OF_SHARED_HOLD;
+        }
+        var hold = holdNanos << Math.clamp(sicknesses - 1, 0, MOST_DOUBLINGS);
+        return grade == Grade.RECOVERING ? hold : hold / STEPS_OF_HOLD;
+    }
+
     private void follow(NodeHealth committed, long nowNanos) {
         if (nowNanos - lastSickNanos >= DAY_NANOS) {
             sicknesses = 0;
@@ -111,6 +130,14 @@ public final class HealthFilter {
             seenNanos = nowNanos;
             quietSinceNanos = nowNanos;
             sicknesses += committed.sick() ? 1 : 0;
+            isShared &= committed.grade() == Grade.RECOVERING;
+        }
+        var shares = !committed.grade().isFit()
+                && committed.tried().isEmpty()
+                && (isShared || sickElsewhere.contains(committed.verdict().check()));
+        if (shares != isShared) {
+            isShared = shares;
+            sicknesses = Math.max(0, sicknesses + (shares ? -1 : 1));
         }
         if (committed.sick()) {
             lastSickNanos = nowNanos;

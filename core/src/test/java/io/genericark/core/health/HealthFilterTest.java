@@ -2,11 +2,15 @@ package io.genericark.core.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.core.NodeId;
 import io.genericark.core.Safeguard;
+import io.genericark.core.Tag;
 import io.genericark.core.state.HealthVerdict;
 import io.genericark.core.state.HealthVerdict.Grade;
 import io.genericark.core.state.NodeHealth;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +57,32 @@ class HealthFilterTest {
         }
         assertThat(committed.version()).isLessThan(15);
         assertThat(committed.grade()).isEqualTo(Grade.SICK);
+    }
+
+    @Test
+    void aSicknessThatAnotherNodeSharesEndsSoonAndIsNoRelapse() {
+        for (var i = 0; i < 10; i++) {
+            after(5, FULL);
+            filter.sickElsewhere(Set.of("disk"));
+            after(5, FULL);
+            filter.sickElsewhere(Set.of());
+            assertThat(after(65, HealthVerdict.HEALTHY)).isEqualTo(Grade.HEALTHY);
+        }
+        filter.sickElsewhere(Set.of("another check"));
+        after(5, FULL);
+        assertThat(after(355, HealthVerdict.HEALTHY)).isEqualTo(Grade.RECOVERING);
+        assertThat(after(10, HealthVerdict.HEALTHY)).isEqualTo(Grade.HEALTHY);
+    }
+
+    @Test
+    void aSicknessThatHasMovedAServiceIsTheNodesOwn() {
+        filter.sickElsewhere(Set.of("disk"));
+        for (var seconds : new int[] {360, 720}) {
+            after(5, FULL);
+            committed = committed.withTried(new Tag("web"), new TreeMap<>(Map.of(new NodeId("b"), 1L)));
+            assertThat(after(seconds - 5, HealthVerdict.HEALTHY)).isEqualTo(Grade.RECOVERING);
+            assertThat(after(10, HealthVerdict.HEALTHY)).isEqualTo(Grade.HEALTHY);
+        }
     }
 
     @Test

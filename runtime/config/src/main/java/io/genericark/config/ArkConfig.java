@@ -75,16 +75,25 @@ public record ArkConfig(
         }
     }
 
-    /** The checks of this machine; with an interval of zero none runs. */
+    /**
+     * The checks of this machine; with an interval of zero none runs.
+     *
+     * @param ping one host of each entry must answer
+     * @param units full names, such as {@code chronyd.service}
+     */
     public record Health(
             boolean ec2Events,
             List<Path> disks,
             long minFreeBytes,
+            List<List<PingHost>> ping,
+            List<String> units,
             Duration leadTime,
             Duration hold,
             Duration interval) {
         public Health {
             disks = List.copyOf(disks);
+            ping = List.copyOf(ping);
+            units = List.copyOf(units);
         }
     }
 

@@ -168,6 +168,8 @@ public final class ConfigFile {
                         .map(values::besideFile)
                         .toList(),
                 values.bytes("ark.health.min-free"),
+                HealthReader.ping(values),
+                HealthReader.units(values),
                 period(values, "ark.health.lead-time"),
                 period(values, "ark.health.hold"),
                 interval(values, "ark.health.interval"));

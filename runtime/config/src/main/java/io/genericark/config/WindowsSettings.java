@@ -43,6 +43,22 @@ final class WindowsSettings {
                     "it cannot reboot at once, without a shutdown",
                     "choose kill or osu, and use fencing");
         }
+        if (!config.health().ping().isEmpty()) {
+            refuse(
+                    values,
+                    HealthReader.PING,
+                    "the health check ping",
+                    "it uses the sockets of Linux",
+                    "remove this line, and write a kit with a nodeCheck");
+        }
+        if (!config.health().units().isEmpty()) {
+            refuse(
+                    values,
+                    HealthReader.UNITS,
+                    "the health check units",
+                    "it needs systemd",
+                    "remove this line, and write a kit with a nodeCheck");
+        }
         if (config.store().isPresent() && !values.text("ark.store").startsWith("s3://")) {
             refuse(
                     values,

@@ -284,6 +284,47 @@ class ConfigFileTest {
     }
 
     @Test
+    void healthChecksNameHostsAndUnits() throws Exception {
+        var health = load(GOOD + """
+                ark.health.ping = ["10.0.0.1", " gw-1.example  2001:db8::1 fe80::1%eth0.7"]
+                ark.health.units = [chronyd, chronyd.service, "getty@tty1", "srv-a\\\\x2db.mount", "php8.2-fpm"]
+                """).config().health();
+
+        assertThat(health.ping()).extracting(List::size).containsExactly(1, 3);
+        assertThat(health.ping().getLast())
+                .extracting(host -> host.address().isPresent(), PingHost::zone)
+                .containsExactly(tuple(false, ""), tuple(true, ""), tuple(true, "eth0.7"));
+        assertThat(health.units())
+                .containsExactly("chronyd.service", "getty@tty1.service", "srv-a\\x2db.mount", "php8.2-fpm.service");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ping  | ''                | neither an IP address nor a host name
+            ping  | 10.0.0.1,10.0.0.2 | neither an IP address nor a host name
+            ping  | 10.0.0.1:80       | neither an IP address nor a host name
+            ping  | 10.0.0.0/24       | neither an IP address nor a host name
+            ping  | 10.0.0.256        | neither an IP address nor a host name
+            ping  | 10.0.1            | neither an IP address nor a host name
+            ping  | 10.0.0.010        | neither an IP address nor a host name
+            ping  | -c1               | neither an IP address nor a host name
+            ping  | 0.0.0.0           | not the address of one host
+            ping  | ff02::1           | not the address of one host
+            ping  | fe80::1           | needs an interface
+            ping  | 2001:db8::1%eth0  | needs an interface
+            units | ''                | not the name of one unit
+            units | chronyd rsyslog   | not the name of one unit
+            units | getty@.service    | not the name of one unit
+            units | php*              | not the name of one unit
+            """)
+    void aHostOrUnitThatCannotBeCheckedIsRefused(String key, String entry, String why) throws IOException {
+        assertThat(refused(GOOD + "ark.health.%s = [\"%s\"]".formatted(key, entry)))
+                .singleElement()
+                .satisfies(problem ->
+                        assertThat(problem.text()).contains("ark.health." + key + " contains '" + entry + "'", why));
+    }
+
+    @Test
     void aKeyThatItsGroupCanReadIsFine() throws Exception {
         chmod("rw-r-----");
         assertThat(load(GOOD).warnings()).isEmpty();

@@ -12,6 +12,7 @@ import io.genericark.history.HistoryFiles;
 import io.genericark.history.HistoryRecorder;
 import io.genericark.node.admin.AdminWiring;
 import io.genericark.node.checks.ChecksWiring;
+import io.genericark.node.checks.MoveGate;
 import io.genericark.node.common.ConsensusLog;
 import io.genericark.node.common.MachineClocks;
 import io.genericark.node.common.NodeContext;
@@ -100,7 +101,8 @@ public final class ArkNode implements AutoCloseable {
         var network = NetworkWiring.open(node, membership, execution.executor(), versions, meter);
         history.start();
         var incarnation = incarnations.newest();
-        var loop = LoopWiring.create(node, membership, network, execution.executor(), turn, this::end);
+        var gate = new MoveGate(node.self(), node::state, turn);
+        var loop = LoopWiring.create(node, membership, network, execution.executor(), gate, this::end);
         var monitoring = new MonitoringWiring(
                 node,
                 loop::view,
@@ -115,7 +117,7 @@ public final class ArkNode implements AutoCloseable {
         membership.watch(loop::view);
         LoopWiring.start(node, loop);
         Replicas.open(node, execution.kitHosts(), loop::view);
-        var checks = ChecksWiring.open(node, execution.kitHosts(), () -> membership.tryStore(loop::view));
+        var checks = ChecksWiring.open(node, execution.kitHosts(), gate, () -> membership.tryStore(loop::view));
         DrillRunner.open(node, loop::view, execution.executor(), membership.store(), checks.readiness());
         monitoring.open();
         new AdminWiring(node, membership, kits, checks, monitoring).open(history, delays);

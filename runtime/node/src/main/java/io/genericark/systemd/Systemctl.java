@@ -32,15 +32,27 @@ public record Systemctl(String program) {
         if (!Files.exists(BOOTED)) {
             return Optional.empty();
         }
-        var command = new ArrayList<>(List.of(program, "show"));
-        command.addAll(words);
         try {
-            return CommandRun.of(command, TIME_LIMIT).answer();
-        } catch (IOException e) {
-            return Optional.empty(); // there is no such program
+            return Optional.of(showOrFail(words));
+        } catch (IOException unanswered) {
+            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
+    }
+
+    /**
+     * The output of {@code systemctl show}.
+     *
+     * @throws IOException if there is no answer; the message says why
+     */
+    public String showOrFail(List<String> words) throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(program, "show"));
+        command.addAll(words);
+        var run = CommandRun.of(command, TIME_LIMIT);
+        return run.answer()
+                .orElseThrow(
+                        () -> new IOException(run.timedOut() ? "it does not end" : CommandRun.lastLines(run.err())));
     }
 }

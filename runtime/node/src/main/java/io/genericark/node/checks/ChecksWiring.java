@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 /** Schedules the periodic checks. Operators can ask for those of readiness, too. */
 public record ChecksWiring(ReadinessScheduler readiness) {
 
-    public static ChecksWiring open(NodeContext node, KitHosts kitHosts, Supplier<Optional<Diagnostic>> tryStore) {
+    public static ChecksWiring open(
+            NodeContext node, KitHosts kitHosts, MoveGate gate, Supplier<Optional<Diagnostic>> tryStore) {
         var self = node.self();
         var settings = node.settings();
         var port = new NodeCheckPort(node, kitHosts);
@@ -27,11 +28,12 @@ public record ChecksWiring(ReadinessScheduler readiness) {
         var fencing = new FencingMonitor(self, settings.preflightInterval(), port, node.clocks()::bootNanos);
         node.every(settings.preflightInterval(), "fencing checks", fencing::tick);
         InstantSource clock = () -> Instant.ofEpochMilli(node.clocks().wallMillis());
-        var checks = new HealthChecks(settings.health(), kitHosts);
+        var checks = new HealthChecks(node, kitHosts);
         var health = new HealthMonitor(
                 self,
                 settings.health(),
                 checks,
+                gate,
                 port,
                 check -> Thread.ofPlatform().name("health check").daemon().start(check),
                 node.clocks()::bootNanos,

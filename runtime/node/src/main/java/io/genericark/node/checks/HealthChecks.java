@@ -3,13 +3,14 @@ package io.genericark.node.checks;
 import io.genericark.api.Ability;
 import io.genericark.api.KitDescriptor;
 import io.genericark.api.NodeCheck;
-import io.genericark.config.ArkConfig;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
+import io.genericark.node.common.NodeContext;
 import io.genericark.node.execution.KitAnswers;
 import io.genericark.node.execution.KitHosts;
 import io.genericark.store.aws.AwsEnvironment;
 import io.genericark.store.aws.InstanceMetadata;
+import io.genericark.systemd.Systemctl;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
@@ -21,14 +22,23 @@ final class HealthChecks implements Supplier<Map<String, HealthCheck>> {
     private final Map<String, HealthCheck> builtIn = new TreeMap<>();
     private final KitHosts kitHosts;
 
-    HealthChecks(ArkConfig.Health settings, KitHosts kitHosts) {
+    HealthChecks(NodeContext node, KitHosts kitHosts) {
         this.kitHosts = kitHosts;
+        var settings = node.settings().health();
         if (settings.ec2Events()) {
             var aws = AwsEnvironment.ofThisProcess();
             builtIn.put(Ec2EventsCheck.NAME, new Ec2EventsCheck(new InstanceMetadata(aws), aws.clock()));
         }
         if (!settings.disks().isEmpty()) {
             builtIn.put(DiskSpaceCheck.NAME, new DiskSpaceCheck(settings.disks(), settings.minFreeBytes()));
+        }
+        if (!settings.ping().isEmpty()) {
+            builtIn.put(PingCheck.NAME, PingCheck.ofThisMachine(settings.ping()));
+        }
+        if (!settings.units().isEmpty()) {
+            var systemctl = new Systemctl(node.settings().systemctl());
+            builtIn.put(
+                    UnitsCheck.NAME, new UnitsCheck(settings.units(), systemctl::showOrFail, node.self(), node::state));
         }
     }
 

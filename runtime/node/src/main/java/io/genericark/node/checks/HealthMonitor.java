@@ -25,11 +25,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the health checks of this machine, and reports what the {@link HealthFilter} makes of their results. Each check runs on a thread of its
- * own, so one that hangs delays no other. For one thread; never blocks.
+ * own, so one that hangs delays no other. While the {@link MoveGate} waits for them, they run without a pause. For one thread; never blocks.
  */
 final class HealthMonitor {
     static final Duration TICK = Duration.ofSeconds(1);
@@ -40,6 +41,7 @@ final class HealthMonitor {
     private final NodeId self;
     private final ArkConfig.Health settings;
     private final Supplier<Map<String, HealthCheck>> checks;
+    private final MoveGate gate;
     private final CheckPort outside;
     private final Executor threads;
     private final LongSupplier nanoTime;
@@ -51,9 +53,14 @@ final class HealthMonitor {
         private @Nullable Future<NodeCheck.Verdict> running;
         private long startedNanos;
         private long dueNanos;
+        private boolean hasTimedOut;
+        private Streak streak = Streak.NONE;
 
         /** Why it has no result; empty when it has one. */
         private String silence = "";
+
+        /** What the check itself advises about that; mostly empty. */
+        private String advice = "";
 
         private long silentSinceNanos;
 
@@ -66,6 +73,7 @@ final class HealthMonitor {
             NodeId self,
             ArkConfig.Health settings,
             Supplier<Map<String, HealthCheck>> checks,
+            MoveGate gate,
             CheckPort outside,
             Executor threads,
             LongSupplier nanoTime,
@@ -73,6 +81,7 @@ final class HealthMonitor {
         this.self = self;
         this.settings = settings;
         this.checks = checks;
+        this.gate = gate;
         this.outside = outside;
         this.threads = threads;
         this.nanoTime = nanoTime;
@@ -82,7 +91,8 @@ final class HealthMonitor {
 
     /** Also needed without any check, to end a verdict from before. */
     void tick() {
-        var own = outside.state().nodes().get(self);
+        var state = outside.state();
+        var own = state.nodes().get(self);
         if (own == null || own.role() != NodeRole.VOTER) {
             return;
         }
@@ -90,55 +100,81 @@ final class HealthMonitor {
         Map<String, HealthCheck> present = settings.interval().isZero() ? Map.of() : checks.get();
         progress.keySet().retainAll(present.keySet());
         filter.checks(present.keySet());
-        present.forEach(
-                (name, check) -> advance(name, check, progress.computeIfAbsent(name, _ -> new Progress(now)), now));
+        var streaks = new TreeMap<String, Streak>();
+        for (var name : present.keySet()) {
+            var its = progress.computeIfAbsent(name, _ -> new Progress(now));
+            observe(name, its, now);
+            streaks.put(name, its.streak);
+        }
+        var isAwaited = gate.update(state, streaks, now);
+        progress.forEach((name, its) -> {
+            if (its.running == null && (now - its.dueNanos >= 0 || (isAwaited && !its.hasTimedOut))) {
+                start(Objects.requireNonNull(present.get(name)), its, now);
+            }
+        });
 
         outside.report("health", problems(now));
         if (own.presence().mayAct()) {
+            filter.sickElsewhere(state.nodes().values().stream()
+                    .filter(node -> !node.id().equals(self)
+                            && node.presence().mayAct()
+                            && node.health().sick())
+                    .map(node -> node.health().verdict().check())
+                    .collect(Collectors.toSet()));
             filter.change(own.health(), now)
                     .ifPresent(verdict -> outside.propose(new Command.ReportHealth(
                             self, own.incarnation(), own.health().version(), verdict)));
         }
     }
 
-    private void advance(String name, HealthCheck check, Progress its, long now) {
+    private void observe(String name, Progress its, long now) {
         var running = its.running;
         if (running != null && running.isDone()) {
             its.running = null;
             collect(name, running, its, now);
         } else if (running != null && now - its.startedNanos >= SILENCE.toNanos()) {
-            silent(name, its, "it does not end", its.startedNanos);
+            silent(name, its, "it does not end", "", its.startedNanos);
         }
+    }
 
-        if (its.running == null && now - its.dueNanos >= 0) {
-            var task = new FutureTask<>(check::run);
-            its.running = task;
-            its.startedNanos = now;
-            its.dueNanos = now + settings.interval().toNanos();
-            threads.execute(task);
-        }
+    private void start(HealthCheck check, Progress its, long now) {
+        var task = new FutureTask<>(check::run);
+        its.running = task;
+        its.startedNanos = now;
+        its.dueNanos = now + settings.interval().toNanos();
+        its.hasTimedOut = false;
+        threads.execute(task);
     }
 
     private void collect(String name, Future<NodeCheck.Verdict> done, Progress its, long now) {
         if (done.state() == Future.State.SUCCESS) {
-            filter.found(name, verdict(name, done.resultNow()));
+            var verdict = verdict(name, done.resultNow());
+            filter.found(name, verdict);
+            var outcome = verdict.grade().isFit() ? Streak.Outcome.PASSED : Streak.Outcome.SICK;
+            its.streak = its.streak.after(outcome, "", its.startedNanos, now);
             its.silence = "";
             return;
         }
         var failure = done.exceptionNow();
-        silent(name, its, Objects.requireNonNullElseGet(failure.getMessage(), failure::toString), now);
+        var advice = failure instanceof NoVerdictException known ? known.next() : "";
+        silent(name, its, Objects.requireNonNullElseGet(failure.getMessage(), failure::toString), advice, now);
         if (failure instanceof InterruptedIOException) {
+            its.hasTimedOut = true;
             its.dueNanos = now + Math.max(SILENCE.toNanos(), settings.interval().toNanos());
         }
     }
 
-    /** Keeps the first reason, so that changing words do not fill the log. */
-    private void silent(String name, Progress its, String why, long sinceNanos) {
+    /** Keeps the first reason for each advice, so that changing words do not fill the log. */
+    private void silent(String name, Progress its, String why, String advice, long sinceNanos) {
         filter.foundNothing(name);
         if (its.silence.isEmpty()) {
-            its.silence = why.isEmpty() ? "it gives no reason" : KitDiagnostics.cut(why);
             its.silentSinceNanos = sinceNanos;
         }
+        if (its.silence.isEmpty() || !advice.equals(its.advice)) {
+            its.silence = why.isEmpty() ? "it gives no reason" : KitDiagnostics.cut(why);
+            its.advice = advice;
+        }
+        its.streak = its.streak.after(Streak.Outcome.UNKNOWN, its.silence, its.startedNanos, sinceNanos);
     }
 
     private HealthVerdict verdict(String name, NodeCheck.Verdict found) {
@@ -168,7 +204,10 @@ final class HealthMonitor {
                 .map(each -> Diagnostic.warning(
                         "the health check " + each.getKey() + " has no result",
                         each.getValue().silence,
-                        "ark why " + self + "; if the node is well, fix the check on " + self + ", or remove it"))
+                        each.getValue().advice.isEmpty()
+                                ? "ark why " + self + "; if the node is well, fix the check on " + self
+                                        + ", or remove it"
+                                : "on " + self + ": " + each.getValue().advice))
                 .toList();
     }
 }

@@ -41,7 +41,14 @@ class HealthMonitorTest implements StrictCheckPort {
     private static final Tag WEB = new Tag("web");
     private static final Instant START = Instant.parse("2027-01-31T00:00:00Z");
     private static final ArkConfig.Health SETTINGS = new ArkConfig.Health(
-            false, List.of(), 0, Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofSeconds(5));
+            false,
+            List.of(),
+            0,
+            List.of(),
+            List.of(),
+            Duration.ofMinutes(30),
+            Duration.ofMinutes(5),
+            Duration.ofSeconds(5));
 
     private final Map<String, HealthCheck> checks = new TreeMap<>();
     private final InstantSource clock = () -> START.plusSeconds(this.seconds);
@@ -51,7 +58,14 @@ class HealthMonitorTest implements StrictCheckPort {
     private long seconds;
     private int runs;
     private final HealthMonitor monitor = new HealthMonitor(
-            A, SETTINGS, () -> checks, this, task -> threads.execute(task), () -> seconds * 1_000_000_000, clock);
+            A,
+            SETTINGS,
+            () -> checks,
+            new MoveGate(A, this::state, this::propose),
+            this,
+            task -> threads.execute(task),
+            () -> seconds * 1_000_000_000,
+            clock);
 
     @Override
     public ClusterState state() {
@@ -117,6 +131,19 @@ class HealthMonitorTest implements StrictCheckPort {
         assertThat(problems)
                 .extracting(Diagnostic::text)
                 .containsExactly("the health check raid has no result: a bug, run 1");
+    }
+
+    @Test
+    void theProblemOfACheckHasItsLatestAdvice() {
+        checks.put("units", () -> {
+            throw seconds < 30
+                    ? new NoVerdictException("it boots", "wait")
+                    : new NoVerdictException("no such unit", "correct it");
+        });
+        after(Duration.ofSeconds(70));
+        assertThat(problems)
+                .extracting(Diagnostic::sentence)
+                .containsExactly("the health check units has no result: no such unit. Next: on a: correct it");
     }
 
     @Test
