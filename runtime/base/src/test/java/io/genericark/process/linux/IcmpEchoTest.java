@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,10 +57,11 @@ class IcmpEchoTest {
         requireProgram("nft", "nftables");
         var command = new ArrayList<>(List.of("unshare", "--net", "sh", "-ec", NETWORK + launch + " \"$@\"", "sh"));
         command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Path.of(Objects.requireNonNull(System.getProperty("java.home")), "bin", "java")
+                        .toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                System.getProperty("java.class.path"),
+                Objects.requireNonNull(System.getProperty("java.class.path")),
                 IcmpEchoTest.class.getName()));
         for (var line : expected) {
             command.add(line.substring(0, line.indexOf(' ')));

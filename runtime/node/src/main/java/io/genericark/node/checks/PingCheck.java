@@ -8,7 +8,6 @@ import io.genericark.process.linux.IcmpEcho.Target;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,10 +168,10 @@ final class PingCheck implements HealthCheck {
         var lookup = Objects.requireNonNull(lookups.get(host));
         try {
             var addresses = lookup.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            lookups.remove(host);
-            return Arrays.asList(addresses);
+            lookups.remove(host, lookup);
+            return List.of(addresses);
         } catch (ExecutionException unresolved) {
-            lookups.remove(host);
+            lookups.remove(host, lookup);
             return List.of();
         } catch (TimeoutException stillRunning) {
             return List.of();
