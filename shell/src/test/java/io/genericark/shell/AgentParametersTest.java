@@ -119,6 +119,34 @@ class AgentParametersTest extends WithWebService {
         assertThat(ark("resource show books").out()).contains("5150 (documented default)", "0s (default)");
     }
 
+    @Test
+    void theDefaultTimeoutsCoverTheLongestStartDelay() {
+        succeeds(CREATE + " book=main start-delay=30s node-b/start-delay=2m");
+
+        assertThat(books().policy().restoreTimeoutMillis()).isEqualTo(200_000);
+        assertThat(books().policy().recoverTimeoutMillis()).isEqualTo(250_000);
+    }
+
+    @Test
+    void aPolicyThatIsGivenWithADelayStays() {
+        succeeds(CREATE + " book=main start-delay=30s --policy restore-timeout=45s");
+        assertThat(books().policy().restoreTimeoutMillis()).isEqualTo(45_000);
+
+        succeeds("resource set books start-delay=40s --policy restore-timeout=55s");
+        succeeds("resource set books port=1");
+        assertThat(books().policy().restoreTimeoutMillis()).isEqualTo(55_000);
+    }
+
+    @Test
+    void aLaterDelayRaisesOnlyTimeoutsThatAreTooShort() {
+        succeeds(CREATE + " book=main --policy recover-timeout=1h");
+
+        succeeds("resource set books start-delay=5m");
+
+        assertThat(books().policy().restoreTimeoutMillis()).isEqualTo(380_000);
+        assertThat(books().policy().recoverTimeoutMillis()).isEqualTo(3_600_000);
+    }
+
     /** Returns its warnings. */
     private String succeeds(String line) {
         var ran = ark(line);

@@ -68,7 +68,8 @@ class AdaptersIT {
         assertThat(node.ark("kit", "show", "ocf:heartbeat:IPaddr2"))
                 .contains("Manages virtual IPv4 and IPv6 addresses", "cidr_netmask");
         assertThat(node.ark("resource", "create", "x", "--kit", "ocf:heartbeat:IPaddr2", "--param", "ip_=1"))
-                .contains("kit ocf:heartbeat:IPaddr2 needs [ip]");
+                .contains("kit ocf:heartbeat:IPaddr2 declares ip as required", "does not declare ip_");
+        accepted(node, new Command.DeleteResource(new Tag("x")));
         created(node, VIP, "ocf:heartbeat:IPaddr2", "ip=" + Adapted.VIP, "arp_count=1");
         created(node, WEB, "lifekeeper-sample", "info=" + adapted.port());
         created(node, JOB, "systemd:" + Adapted.UNIT);

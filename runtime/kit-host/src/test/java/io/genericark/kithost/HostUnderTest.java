@@ -152,9 +152,20 @@ final class HostUnderTest implements KitHostListener, AutoCloseable {
     }
 
     FromHost.Finished run(String kit, KitAction action, String tag, String id, ClusterFacts facts, long timeoutMillis) {
+        return run(kit, action, tag, id, Map.of(), facts, timeoutMillis);
+    }
+
+    FromHost.Finished run(
+            String kit,
+            KitAction action,
+            String tag,
+            String id,
+            Map<String, String> parameters,
+            ClusterFacts facts,
+            long timeoutMillis) {
         long actionId = ids.incrementAndGet();
         answers.put(actionId, new CompletableFuture<>());
-        client.start(new ActionRequest(actionId, tag, id, kit, action, Map.of(), 1, 7, timeoutMillis, 0, 0, facts));
+        client.start(new ActionRequest(actionId, tag, id, kit, action, parameters, 1, 7, timeoutMillis, 0, 0, facts));
         return answer(actionId);
     }
 

@@ -111,6 +111,12 @@ class LifeKeeperKitTest {
                 "lk_log a line                           ~ a line",
                 "env | grep -c ^VIP_NAME.*=db | cat          ~ 2",
                 "getlocks && rlslocks && echo free       ~ free",
+                "lcdsync && echo saved                   ~ saved",
+                "ins_gettag -i TAG                       ~ TAG",
+                "getinfo TAG | cut -c1-7                 ~ getinfo",
+                "getinfo -t TAG | cut -c1-10             ~ getinfo -t",
+                "$LKROOT/lkadm/subsys/gen/app/bin/getinfo TAG | cut -c1-7 ~ $LKROOT",
+                ". $LKROOT/subsys/actions/prfuncs; (log a b; pl -n %s; pt 'c\\n') 2>&1 >/dev/null | tr '\\n' + ~ a b+-n %s+c\\n+",
             })
     void aCommandAnswersWhatIsKnownHere(String command, String said) throws IOException {
         String tag = tag();
@@ -127,6 +133,10 @@ class LifeKeeperKitTest {
             delimiter = '|',
             value = {
                 "ins_list -t other            | 7 | only TAG is available in its own actions",
+                "getinfo other                | 7 | only TAG is available in its own actions",
+                "getinfo                      | 2 | usage: getinfo",
+                "ins_gettag -i other          | 7 | the id of TAG is TAG, not other",
+                "setinfo TAG x                | 1 | ark resource set TAG info=",
                 "ins_list -d node-b           | 9 | cannot query node-b",
                 "ins_setinfo -t TAG -v x      | 1 | ark resource set TAG info=",
                 "ins_setstate -t TAG -S OSF   | 1 | scripts cannot set states",

@@ -2,6 +2,9 @@ package io.genericark.kithost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.api.ActionTimeouts;
+import io.genericark.api.Ownership;
+import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.kitclient.protocol.FromHost;
 import io.genericark.kitclient.protocol.KitAction;
 import io.genericark.kitclient.protocol.Outcome;
@@ -9,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 class OcfCallsTest {
     private static final String KIT = "ocf:test:ledger";
     private static final long PATIENCE_MILLIS = 90_000;
+
+    /** For a start of 100 s, a stop of 80 s and a monitor of 70 s. */
+    private static final ActionTimeouts POLICY =
+            new ActionTimeouts(seconds(170), seconds(80), seconds(70), seconds(250));
 
     /** Keeps the files of a resource in a directory of its name. There, a file {@code ACTION.sh} is run before that action. */
     private static final String AGENT = """
@@ -49,7 +58,6 @@ class OcfCallsTest {
             <parameter name="audit"><content type="boolean" default="no"/></parameter>
             <parameter name="note"><content type="string"/></parameter>
             <parameter name="log-level"><content type="string"/></parameter>
-            %s
             </parameters>
             <actions>
             <action name="start" timeout="100s"/>
@@ -129,8 +137,136 @@ class OcfCallsTest {
         succeeds(host.run("ocf:test:careless", KitAction.RESTORE, "c", Map.of("book", "main"), 1, PATIENCE_MILLIS));
     }
 
+    @Test
+    void eachCallIsToldItsWholeTimeout() throws IOException {
+        succeeds(inCluster(KitAction.RESTORE, "told", Map.of()));
+        assertThat(calls("told"))
+                .satisfiesExactly(
+                        start -> isToldAtLeast(start, "start", 100_000),
+                        monitor -> assertThat(monitor).isEqualTo("monitor 70000"));
+
+        succeeds(inCluster(KitAction.RECOVER, "told", Map.of()));
+        assertThat(calls("told").subList(2, 5))
+                .satisfiesExactly(
+                        stop -> assertThat(stop).isEqualTo("stop 80000"),
+                        start -> isToldAtLeast(start, "start", 100_000),
+                        monitor -> assertThat(monitor).isEqualTo("monitor 70000"));
+
+        assertThat(inCluster(KitAction.QUICK_CHECK, "told", Map.of()).outcome()).isEqualTo(Outcome.HEALTHY);
+        succeeds(inCluster(KitAction.REMOVE, "told", Map.of()));
+        assertThat(calls("told").subList(5, 7)).containsExactly("monitor 70000", "stop 80000");
+    }
+
+    /** Definitions of 0.4.0 have such policies. */
+    @Test
+    void aRestoreTimeoutForTheStartAloneShortensNoCall() throws IOException {
+        var policy = new ActionTimeouts(seconds(60), seconds(80), seconds(70), seconds(140));
+
+        succeeds(host.run(KIT, KitAction.RESTORE, "earlier", "", Map.of(), facts(Ownership.UNKNOWN, policy), 60_000));
+
+        assertThat(calls("earlier")).containsExactly("start 60000", "monitor 70000");
+    }
+
+    @Test
+    void theMonitorAfterAStartIsRepeatedUntilItSucceeds() throws IOException {
+        before("warm", "monitor", "[ $(grep -c monitor calls) -ge 3 ] || exit 7");
+
+        succeeds(inCluster(KitAction.RESTORE, "warm", Map.of("start-delay", "1h")));
+
+        assertThat(calls("warm").subList(1, calls("warm").size()))
+                .containsExactly("monitor 70000", "monitor 70000", "monitor 70000");
+        assertThat(parameters("warm", "start")).isEmpty();
+    }
+
+    @Test
+    void aMonitorThatFailsAfterTheDelayFailsTheRestore() throws IOException {
+        before("cold", "monitor", "exit 1");
+
+        var finished = inCluster(KitAction.RESTORE, "cold", Map.of("start-delay", "300ms"));
+
+        assertThat(finished.outcome()).isEqualTo(Outcome.BROKEN);
+        assertThat(finished.reason()).contains("start succeeded, but monitor does not confirm it");
+        assertThat(calls("cold")).filteredOn(call -> call.startsWith("monitor")).hasSizeBetween(1, 2);
+    }
+
+    @Test
+    void aMonitorThatHangsDuringTheDelayLeavesTimeForTheNext() throws IOException {
+        before("hung", "monitor", "[ $(grep -c monitor calls) -ge 2 ] || exec sleep 600");
+        var policy = new ActionTimeouts(seconds(90), seconds(80), Duration.ofMillis(1_500), seconds(170));
+
+        succeeds(host.run(
+                KIT,
+                KitAction.RESTORE,
+                "hung",
+                "",
+                Map.of("start-delay", "1h"),
+                facts(Ownership.UNKNOWN, policy),
+                PATIENCE_MILLIS));
+    }
+
+    @Test
+    void aSlowProbeBeforeTheFirstStartTakesNoTimeFromIt() throws IOException {
+        before("probed", "monitor", "[ -e running ] || sleep 2.2");
+        var first = facts(
+                new Ownership(Optional.of("node-a"), Optional.empty(), Optional.empty(), Ownership.Cause.START),
+                POLICY);
+
+        var postponed = host.run(KIT, KitAction.RESTORE, "probed", "", Map.of(), first, 170_000);
+        assertThat(postponed.outcome()).isEqualTo(Outcome.NOT_LOADED);
+        assertThat(calls("probed")).containsExactly("monitor 70000");
+
+        succeeds(host.run(KIT, KitAction.RESTORE, "probed", "", Map.of(), first, 170_000));
+        assertThat(calls("probed")).containsExactly("monitor 70000", "start 170000", "monitor 70000");
+    }
+
+    /** The check that follows a remove has no epoch. */
+    @Test
+    void aCheckOfAStoppedResourceIsAProbeWithItsOwnTimeout() throws IOException {
+        before("stopped", "monitor", "echo $OCF_RESKEY_CRM_meta_interval > interval");
+
+        var finished = host.run(KIT, KitAction.QUICK_CHECK, "stopped", Map.of(), 0, 130_000);
+
+        assertThat(finished.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(calls("stopped")).containsExactly("monitor 130000");
+        assertThat(files("stopped").resolve("interval")).hasContent("0");
+    }
+
+    private static void isToldAtLeast(String call, String action, long millis) {
+        assertThat(call).startsWith(action + " ");
+        assertThat(Long.parseLong(call.substring(action.length() + 1))).isGreaterThanOrEqualTo(millis);
+    }
+
+    private FromHost.Finished inCluster(KitAction action, String tag, Map<String, String> parameters) {
+        var timeout = switch (action) {
+            case RESTORE -> POLICY.restore();
+            case REMOVE -> POLICY.remove();
+            case RECOVER -> POLICY.recover();
+            default -> POLICY.quickCheck();
+        };
+        return host.run(KIT, action, tag, "", parameters, facts(Ownership.UNKNOWN, POLICY), timeout.toMillis());
+    }
+
+    private static ClusterFacts facts(Ownership ownership, ActionTimeouts policy) {
+        return new ClusterFacts(
+                ownership, Optional.empty(), Optional.empty(), Optional.empty(), false, Map.of(), Optional.of(policy));
+    }
+
+    private static Duration seconds(long seconds) {
+        return Duration.ofSeconds(seconds);
+    }
+
+    private void before(String tag, String action, String commands) throws IOException {
+        Files.writeString(Files.createDirectories(files(tag)).resolve(action + ".sh"), commands + "\n");
+    }
+
+    /** Each action of the agent, with the timeout that it was told. */
+    private List<String> calls(String tag) throws IOException {
+        return Files.readAllLines(files(tag).resolve("calls"));
+    }
+
     private void install(String name, String moreParameters) throws IOException {
-        Files.writeString(agents.resolve(name + ".xml"), META_DATA.formatted(moreParameters));
+        Files.writeString(
+                agents.resolve(name + ".xml"), META_DATA.replace("</parameters>", moreParameters + "</parameters>"));
         Files.setPosixFilePermissions(
                 Files.writeString(agents.resolve(name), AGENT), PosixFilePermissions.fromString("rwxr-xr-x"));
     }

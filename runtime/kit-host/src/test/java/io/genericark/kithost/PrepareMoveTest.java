@@ -101,8 +101,8 @@ class PrepareMoveTest {
 
     private FromHost.Finished prepare(String kit, String id, String owner, String target) {
         var ownership = new Ownership(Optional.of(owner), Optional.empty(), Optional.empty(), Ownership.Cause.START);
-        var facts =
-                new ClusterFacts(ownership, Optional.empty(), Optional.empty(), Optional.of(target), false, Map.of());
+        var facts = new ClusterFacts(
+                ownership, Optional.empty(), Optional.empty(), Optional.of(target), false, Map.of(), Optional.empty());
         return host.run(kit, KitAction.PREPARE_MOVE, kit, id, facts);
     }
 }

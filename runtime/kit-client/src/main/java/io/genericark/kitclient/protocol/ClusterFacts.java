@@ -1,5 +1,6 @@
 package io.genericark.kitclient.protocol;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
 import io.genericark.api.ReplicaWatcher;
 import io.genericark.api.Replicable;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param target for {@link KitAction#PREPARE_MOVE}, the node that the resource is to move to
  * @param isCheckDecided whether the operator has said if the check confirms a stop
  * @param lostNodes the hosts of each lost node of the resource
+ * @param timeouts those of the resource's policy; empty outside of a cluster
  */
 public record ClusterFacts(
         Ownership ownership,
@@ -22,12 +24,13 @@ public record ClusterFacts(
         Optional<ReplicaWatcher.Replica> replica,
         Optional<String> target,
         boolean isCheckDecided,
-        Map<String, List<String>> lostNodes) {
+        Map<String, List<String>> lostNodes,
+        Optional<ActionTimeouts> timeouts) {
     public static final ClusterFacts NONE = new ClusterFacts(Ownership.UNKNOWN, Optional.empty(), Optional.empty());
 
     /** While no move is prepared and no node is lost, and with the default policy. */
     public ClusterFacts(
             Ownership ownership, Optional<Replicable.Context> replication, Optional<ReplicaWatcher.Replica> replica) {
-        this(ownership, replication, replica, Optional.empty(), false, Map.of());
+        this(ownership, replication, replica, Optional.empty(), false, Map.of(), Optional.empty());
     }
 }

@@ -26,7 +26,7 @@ public enum Outcome {
     BROKEN,
     /** See {@link KitException.Kind#NOT_STARTED}. */
     NOT_STARTED,
-    /** A restore or remove was not called, because its kit was not loaded in time. It says nothing about the resource. */
+    /** A restore or remove was not called, because loading its kit or a first check took too much of its time. It says nothing about the resource. */
     NOT_LOADED,
     /** It timed out. */
     TIMED_OUT,

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * A kit for an unmodified OCF resource agent: restore is start and a successful monitor, remove is stop, quickCheck is monitor,
@@ -100,9 +101,10 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
         } else {
             calls.start();
         }
-        ChildResult seen = calls.ended("monitor", calls.monitor(checkLevel(run.ctx())));
+        Predicate<OcfExit> confirms = isPromotable ? OcfExit::runsPromoted : OcfExit::runs;
+        ChildResult seen = calls.monitorAfterStart(checkLevel(run.ctx()), confirms);
         OcfExit exit = OcfExit.of(seen.exitCode());
-        if (isPromotable ? !exit.runsPromoted() : !exit.runs()) {
+        if (!confirms.test(exit)) {
             throw new KitException(
                     OcfExit.failure(agent.type(), "restore", seen).kind(),
                     (isPromotable ? "promote" : "start") + " succeeded, but monitor does not confirm it",
@@ -162,7 +164,7 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
                 KitAction.QUICK_CHECK,
                 ctx,
                 run -> checked(
-                        ctx, isProbe ? calls(run).call("monitor") : calls(run).monitor(checkLevel(ctx))));
+                        ctx, isProbe ? calls(run).probeResult() : calls(run).monitor(checkLevel(ctx))));
     }
 
     /**
@@ -256,7 +258,7 @@ final class OcfKit extends AdapterKit implements DeepCheck, Preflight, StandbyCh
     public List<Finding> standbyCheck(KitContext ctx) throws KitException {
         return during(KitAction.STANDBY_CHECK, ctx, run -> {
             OcfRun calls = calls(run);
-            ChildResult result = calls.ended("monitor", calls.call("monitor"));
+            ChildResult result = calls.ended("monitor", calls.probeResult());
             OcfExit seen = OcfExit.of(result.exitCode());
             if (seen == OcfExit.DID_NOT_RUN) {
                 throw OcfExit.failure(agent.type(), "monitor", result);

@@ -5,6 +5,7 @@ import io.genericark.api.KitDescriptor;
 import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.kitclient.protocol.AgentParameters;
+import io.genericark.kitclient.protocol.StartDelay;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,12 +48,14 @@ record OcfMetaData(
     /** The kit's own parameter, which is not passed to the agent as one of its own. */
     static final String CHECK_LEVEL = "check-level";
 
-    private static final List<ParameterSpec> OWN = List.of(ParameterSpec.optional(
-                    CHECK_LEVEL,
-                    ParameterType.INTEGER,
-                    "0",
-                    "how deeply quickCheck looks: OCF_CHECK_LEVEL of the agent's monitor, usually 0, 10 or 20")
-            .within(0, 100));
+    private static final List<ParameterSpec> OWN = List.of(
+            ParameterSpec.optional(
+                            CHECK_LEVEL,
+                            ParameterType.INTEGER,
+                            "0",
+                            "how deeply quickCheck looks: OCF_CHECK_LEVEL of the agent's monitor, usually 0, 10 or 20")
+                    .within(0, 100),
+            StartDelay.SPEC);
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
     private static final Pattern TIME = Pattern.compile("\\s*([0-9]{1,9})\\s*(ms|msec|s|sec|m|min|h|hr)?\\s*");
@@ -71,7 +74,7 @@ record OcfMetaData(
      *
      * @param name the kit's name
      * @param release how long the release of its resources may take; zero for the cluster's release time
-     * @param added parameters of the kit in addition to those of the agent and {@link #CHECK_LEVEL}
+     * @param added parameters of the kit in addition to those of the agent, {@link #CHECK_LEVEL} and {@link StartDelay}
      * @throws IllegalArgumentException what is wrong
      */
     static OcfMetaData read(String name, String xml, Duration release, List<ParameterSpec> added) {

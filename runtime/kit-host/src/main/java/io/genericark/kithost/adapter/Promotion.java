@@ -75,7 +75,7 @@ record Promotion(OcfRun calls) {
     /** Agents set their score in start, or in a later monitor once they have checked their data. */
     private void awaitScore() throws KitException {
         while (!isPositive(score())) {
-            ChildResult seen = calls.ended("monitor", calls.monitor(0));
+            ChildResult seen = calls.monitorAfterStart(0, OcfExit::runs);
             OcfExit exit = OcfExit.of(seen.exitCode());
             if (!exit.runs()) {
                 throw OcfExit.failure(type(), "monitor after start", seen);

@@ -1,16 +1,25 @@
 package io.genericark.kithost.calls;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.kitclient.protocol.MarkedContext;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kitclient.secrets.Masking;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The context of an action in a kit-host. Scripts get more from it than the contract of all kits offers. */
 public interface HostContext extends MarkedContext {
 
     /** The other nodes of the cluster, in the configuration's order. */
     List<PeerNode> peers();
+
+    /** The whole time of this action. */
+    Duration timeout();
+
+    /** The timeouts of the resource's policy; empty outside of a cluster. */
+    Optional<ActionTimeouts> policyTimeouts();
 
     /** Whether this is a dry run, which must not change anything. */
     boolean dryRun();

@@ -1,5 +1,6 @@
 package io.genericark.kithost.host;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Gate;
 import io.genericark.api.KitException;
 import io.genericark.api.LetGoStep;
@@ -230,6 +231,10 @@ final class ActionRun implements HostContext {
         if (request.action() == KitAction.RESTORE) {
             check.beforeRestore(
                     resources.of(request), resources.declaredBy(kit, request), () -> resources.version(request));
+            if (check.needsFreshTimeout()) {
+                return KitCall.Answer.of(
+                        Outcome.NOT_LOADED, "the check before the first start took time that the start may need");
+            }
         }
         reportedFailure = Optional.empty();
         try {
@@ -438,6 +443,16 @@ final class ActionRun implements HostContext {
     @Override
     public Duration timeLeft() {
         return Duration.ofMillis(Math.max(0, request.timeoutMillis() - elapsed().toMillis()));
+    }
+
+    @Override
+    public Duration timeout() {
+        return Duration.ofMillis(request.timeoutMillis());
+    }
+
+    @Override
+    public Optional<ActionTimeouts> policyTimeouts() {
+        return request.facts().timeouts();
     }
 
     @Override

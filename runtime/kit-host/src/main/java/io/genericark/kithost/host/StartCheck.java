@@ -31,6 +31,8 @@ final class StartCheck {
     /** Of the action's time, for its answer. */
     private static final Duration RESERVE = Duration.ofMillis(500);
 
+    private static final Duration SLOW = Duration.ofSeconds(2);
+
     /** Runs the kit's quickCheck with a closed gate. */
     interface Checker {
         KitCall.Answer check(Duration timeout) throws InterruptedException;
@@ -41,6 +43,7 @@ final class StartCheck {
     private final KitContext ctx;
     private final Checker checker;
     private boolean ranBefore;
+    private boolean wasSlow;
 
     StartCheck(RecoveryKit kit, ActionRequest request, KitContext ctx, Checker checker) {
         this.kit = kit;
@@ -61,13 +64,15 @@ final class StartCheck {
                         : tracked.hasNoticedAStop())) {
             return;
         }
-        KitCall.Answer seen = check(ctx.timeLeft().dividedBy(4));
+        Duration before = ctx.timeLeft();
+        KitCall.Answer seen = check(before.dividedBy(4));
         if (tracked.observation(declared).check() != declared) {
             return; // it has asked AWS, and so says nothing about this node
         }
         if (seen.outcome() == Outcome.FAILED || seen.outcome() == Outcome.UNANSWERED) {
             tracked.answeredBeforeStart(
                     seen.outcome() == Outcome.FAILED ? Answer.FAILED : Answer.UNANSWERED, version.get());
+            wasSlow = before.minus(ctx.timeLeft()).compareTo(SLOW) > 0;
         } else if (isRunning(seen)) {
             ranBefore = true;
             tracked.answeredBeforeStart(Answer.HEALTHY, version.get());
@@ -80,6 +85,16 @@ final class StartCheck {
                     "cannot notice a dead service",
                     "for the stopped service its result was unknown (" + seen.reason() + ")");
         }
+    }
+
+    /**
+     * Whether the node should order this restore again. The timeout of an agent's restore is the sum of its calls, and has no room for a
+     * slow check. The check has noticed the stopped service, so it is not asked again.
+     */
+    boolean needsFreshTimeout() {
+        return wasSlow
+                && kit instanceof AdapterKit adapter
+                && adapter.agentParameters().isPresent();
     }
 
     /** Whether the check has found the service running before its restore. */
@@ -100,7 +115,7 @@ final class StartCheck {
     private KitCall.Answer check(Duration longest) throws InterruptedException {
         Duration timeout = Collections.min(List.of(
                 longest,
-                kit.descriptor().timeouts().quickCheck(),
+                request.facts().timeouts().orElse(kit.descriptor().timeouts()).quickCheck(),
                 ctx.timeLeft().minus(RESERVE)));
         return timeout.toMillis() > 0
                 ? checker.check(timeout)

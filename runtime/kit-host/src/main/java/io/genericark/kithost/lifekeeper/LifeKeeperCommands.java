@@ -1,13 +1,14 @@
 package io.genericark.kithost.lifekeeper;
 
 import io.genericark.api.KitContext;
+import io.genericark.kitclient.protocol.LifeKeeperLayout;
+import io.genericark.kitclient.protocol.LifeKeeperLayout.Group;
 import io.genericark.kitclient.protocol.PeerNode;
 import io.genericark.kithost.calls.HostContext;
 import io.genericark.kithost.child.BundledCommands;
 import io.genericark.process.Platform;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -19,37 +20,6 @@ import java.util.stream.Collectors;
  * parameters as variables NAME and NAME_TAG. Thread-safe; blocks on the file system for the first action.
  */
 public final class LifeKeeperCommands {
-
-    private static final BundledCommands COMMANDS = BundledCommands.oneFile(
-            LifeKeeperCommands.class,
-            "commands",
-            List.of(
-                    "LKlog",
-                    "dep_list",
-                    "eqv_list",
-                    "flg_create",
-                    "flg_list",
-                    "flg_remove",
-                    "flg_test",
-                    "getlocks",
-                    "ins_list",
-                    "ins_setinfo",
-                    "ins_setstate",
-                    "lcdremexec",
-                    "lcduname",
-                    "lk_log",
-                    "lklog",
-                    "perform_action",
-                    "rlslocks",
-                    "sendevent",
-                    "sys_list"));
-
-    private static final BundledCommands PERL =
-            BundledCommands.files(LifeKeeperCommands.class, "perl", List.of("perl"));
-    private static final BundledCommands DEFINITIONS =
-            BundledCommands.files(LifeKeeperCommands.class, "perl", List.of("LifeKeeper.pl"));
-    private static final BundledCommands LIBRARY = BundledCommands.files(
-            LifeKeeperCommands.class, "perl", List.of("LK.pm", "LKBase.pm", "RKActionHandler.pm"));
 
     private static final Set<Path> PUT = ConcurrentHashMap.newKeySet();
 
@@ -70,10 +40,7 @@ public final class LifeKeeperCommands {
         Path root = root(host);
         Path bin = root.resolve("bin");
         if (PUT.add(root)) {
-            COMMANDS.putInto(bin);
-            PERL.putInto(bin);
-            DEFINITIONS.putInto(root);
-            LIBRARY.putInto(root.resolve("lib"));
+            install(root);
         }
         Map<String, String> environment = parameters(ctx);
         environment.put("LKROOT", root.toString());
@@ -81,6 +48,18 @@ public final class LifeKeeperCommands {
         environment.put("ARK_PEERS", peers);
         environment.put("PATH", bin + ":" + System.getenv().getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin"));
         return environment;
+    }
+
+    private static void install(Path root) {
+        Class<?> owner = LifeKeeperCommands.class;
+        for (Group group : LifeKeeperLayout.COMMANDS) {
+            BundledCommands.oneFile(owner, "commands", group.names()).putInto(root.resolve(group.directory()));
+        }
+        for (Group group : LifeKeeperLayout.PERL) {
+            BundledCommands.files(owner, "perl", group.names()).putInto(root.resolve(group.directory()));
+        }
+        Group functions = LifeKeeperLayout.SHELL_FUNCTIONS;
+        BundledCommands.files(owner, "shell", functions.names()).putInto(root.resolve(functions.directory()));
     }
 
     /** The directory that takes the place of {@code /opt/LifeKeeper}. */

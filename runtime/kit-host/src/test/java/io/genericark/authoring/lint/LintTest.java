@@ -162,6 +162,38 @@ class LintTest {
         assertThat(ready.refused()).isEmpty();
     }
 
+    @Test
+    void eachPathOfLifeKeeperThatWillNotExistIsNamed() throws Exception {
+        program("old/restore", """
+            #!/bin/sh
+            # /opt/LifeKeeper/bin/lkstop is only mentioned here
+            . /opt/LifeKeeper/subsys/actions/prfuncs
+            PATH=/opt/LifeKeeper/bin:$LKROOT/bin/:$PATH
+            "$LKROOT"/bin/lcdstatus -q && ${LKROOT}/bin/lcdrcp a b:c
+            date >> /opt/LifeKeeper/out/$TAG.log
+            /opt/LifeKeeper/bin/$COMMAND "$(/opt/LifeKeeper/bin/getinfo "$TAG")" /opt/LifeKeeperTools/x
+            """);
+        program("old/remove", """
+            #!/opt/LifeKeeper/bin/ksh
+            use lib "$ENV{LKROOT}/lkadm/subsys/gen/app/lib";
+            require "$ENV{'LKROOT'}/lkadm/subsys/gen/app/lib/shop.pl";
+            """);
+        script("old/README", "Copy it to /opt/LifeKeeper/lkadm/subsys/gen/app/templates\n");
+
+        var ready = Scratch.kits(directory, directory.resolve("no-plugins"), Set.of());
+
+        assertThat(Lint.of(ready, directory.resolve("old")).orElseThrow())
+                .filteredOn(finding -> finding.diagnostic().sentence().contains("ark does not provide"))
+                .map(finding ->
+                        finding.line() + " " + finding.diagnostic().sentence().split(" ", -1)[0])
+                .containsExactly(
+                        "1 /opt/LifeKeeper/bin/ksh",
+                        "3 /opt/LifeKeeper/lkadm/subsys/gen/app/lib/shop.pl",
+                        "5 /opt/LifeKeeper/bin/lcdstatus",
+                        "5 /opt/LifeKeeper/bin/lcdrcp",
+                        "6 /opt/LifeKeeper/out");
+    }
+
     private List<String> guesses(FromHost.Ready ready, String name) {
         return Lint.of(ready, directory.resolve(name)).orElseThrow().stream()
                 .map(finding -> finding.line() + " " + finding.severity() + " "

@@ -40,9 +40,11 @@ public final class Lint {
                         findings.add(LintFinding.info(guess.file(), guess.line(), guess.text(), guess.next()))));
         if (Files.isDirectory(path)) {
             findings.addAll(ExecutableFiles.findings(path));
+            findings.addAll(LifeKeeperFiles.findings(path));
             findings.addAll(StartedByOthers.findings(path));
         } else if (!path.toString().endsWith(".jar") && !path.toString().endsWith(".zip")) {
             findings.addAll(ScriptText.findings(path));
+            findings.addAll(LifeKeeperFiles.findings(path));
             findings.addAll(StartedByOthers.findings(path));
         }
         refused.stream()

@@ -1,5 +1,6 @@
 package io.genericark.node.execution;
 
+import io.genericark.api.ActionTimeouts;
 import io.genericark.api.Ownership;
 import io.genericark.api.ReplicaWatcher.Replica;
 import io.genericark.api.Replicable;
@@ -10,7 +11,9 @@ import io.genericark.core.placement.LastOwner;
 import io.genericark.core.replica.Duty;
 import io.genericark.core.replication.Position;
 import io.genericark.core.replication.Standby;
+import io.genericark.core.resource.Action;
 import io.genericark.core.resource.CheckAfterRemove;
+import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.PlannedMoves;
 import io.genericark.core.state.ClusterState;
@@ -20,12 +23,14 @@ import io.genericark.core.state.NodeAddress;
 import io.genericark.kitclient.protocol.ClusterFacts;
 import io.genericark.node.common.MemberAddresses;
 import io.genericark.node.common.NodeSettings;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads from a state what kits are told about their resource. Pure. */
@@ -45,7 +50,17 @@ final class KitFacts {
                 replica(settings.self(), state, resource),
                 PlannedMoves.target(state, tag).map(NodeId::value),
                 resource.policy().checkAfterRemove() != CheckAfterRemove.AUTO,
-                lostNodes(settings, state, resource));
+                lostNodes(settings, state, resource),
+                Optional.of(timeouts(resource.policy())));
+    }
+
+    private static ActionTimeouts timeouts(Policy policy) {
+        Function<Action, Duration> of = action -> Duration.ofMillis(Math.max(1, policy.timeoutMillis(action)));
+        return new ActionTimeouts(
+                of.apply(Action.RESTORE),
+                of.apply(Action.REMOVE),
+                of.apply(Action.QUICK_CHECK),
+                of.apply(Action.RECOVER));
     }
 
     private static Map<String, List<String>> lostNodes(NodeSettings settings, ClusterState state, Resource resource) {

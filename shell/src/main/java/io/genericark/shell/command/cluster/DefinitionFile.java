@@ -78,7 +78,7 @@ public final class DefinitionFile {
         commands = grammar.on(new NodeAccess(cluster, Time.SYSTEM), console);
     }
 
-    /** Reads a file; every problem is a {@link CommandFailure} that names the line. */
+    /** Reads a file; its problems are one {@link CommandFailure}, which names all wrong lines. */
     static Definition read(Path file, ClusterSnapshot snapshot, InMemoryKits kits, Grammar grammar) {
         return of(text(file), file.toString(), snapshot, kits, grammar);
     }
@@ -111,8 +111,26 @@ public final class DefinitionFile {
 
     /** The same, run on this cluster. */
     static Definition of(String text, String name, InMemoryCluster cluster, InMemoryKits kits, Grammar grammar) {
-        ScriptLines.of(text).forEach(new DefinitionFile(cluster, kits, name, grammar)::run);
+        var file = new DefinitionFile(cluster, kits, name, grammar);
+        var wrong = new WrongLines(cluster, kits);
+        for (var line : ScriptLines.of(text)) {
+            try {
+                file.run(line);
+            } catch (CommandFailure e) {
+                wrong.add(roughWords(line), e);
+            }
+        }
+        wrong.requireNone();
         return cluster.definition();
+    }
+
+    /** The words of a line that may have a syntax error. */
+    private static List<String> roughWords(ScriptLines.ScriptLine line) {
+        try {
+            return words(line.text());
+        } catch (IllegalArgumentException e) {
+            return List.of(line.text().strip().split("\\s+", -1));
+        }
     }
 
     private void run(ScriptLines.ScriptLine line) {
@@ -128,21 +146,30 @@ public final class DefinitionFile {
         }
     }
 
-    static List<String> words(String name, ScriptLines.ScriptLine line, String text) {
+    /** The words of each line, as far as they can be told. Syntax errors are reported when the file is read. */
+    static List<List<String>> roughLines(String text) {
+        return ScriptLines.of(text).stream().map(DefinitionFile::roughWords).toList();
+    }
+
+    private static List<String> words(String name, ScriptLines.ScriptLine line, String text) {
         try {
-            var words = new ArrayList<>(Alias.respell(Words.of(text)));
-            if (UNCONDITIONAL.contains(name(words))) {
-                // the name of the node or resource stays the third word
-                words.remove("--force");
-                words.add("--force");
-            }
-            if (WAITING.contains(name(words)) && !words.contains(NO_WAIT)) {
-                words.add(NO_WAIT);
-            }
-            return words;
+            return words(text);
         } catch (IllegalArgumentException e) {
             throw failure(name, line, Exit.USAGE, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static List<String> words(String text) {
+        var words = new ArrayList<>(Alias.respell(Words.of(text)));
+        if (UNCONDITIONAL.contains(name(words))) {
+            // the name of the node or resource stays the third word
+            words.remove("--force");
+            words.add("--force");
+        }
+        if (WAITING.contains(name(words)) && !words.contains(NO_WAIT)) {
+            words.add(NO_WAIT);
+        }
+        return words;
     }
 
     private static String name(List<String> words) {
@@ -164,8 +191,7 @@ public final class DefinitionFile {
     }
 
     private static CommandFailure failure(String name, ScriptLines.ScriptLine line, Exit exit, String text) {
-        return new CommandFailure(
-                exit, Message.of("{}:{}: {}\nNothing was done.", name, line.number(), Message.unstructured(text)));
+        return new CommandFailure(exit, Message.of("{}:{}: {}", name, line.number(), Message.unstructured(text)));
     }
 
     private static Exit exit(int code) {

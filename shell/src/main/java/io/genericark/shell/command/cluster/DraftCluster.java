@@ -14,7 +14,6 @@ import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.NodeRole;
 import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.shell.definition.Definition;
-import io.genericark.shell.line.ScriptLines;
 import io.genericark.shell.session.NodeAccess;
 import io.genericark.shell.session.Time;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -75,8 +74,8 @@ public final class DraftCluster {
     }
 
     private Stream<String> find(Pattern pattern) {
-        return ScriptLines.of(text).stream()
-                .map(line -> String.join("\t", DefinitionFile.words(file.toString(), line, line.text())))
+        return DefinitionFile.roughLines(text).stream()
+                .map(words -> String.join("\t", words))
                 .flatMap(command -> pattern.matcher(command).results())
                 .map(found -> String.valueOf(found.group(found.start(1) < 0 ? 2 : 1)));
     }

@@ -12,6 +12,7 @@ import io.genericark.core.command.Submission;
 import io.genericark.core.machine.ClusterMachine;
 import io.genericark.core.resource.DesiredState;
 import io.genericark.core.resource.Monitoring;
+import io.genericark.core.resource.Resource;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Drain;
 import io.genericark.core.state.Hierarchies;
@@ -83,6 +84,11 @@ final class InMemoryCluster implements NodeAccess.Transport {
                 whole.rules(),
                 whole.replication(),
                 whole.fencing());
+    }
+
+    /** Stands in for a resource that could not be created. Does nothing if the tag exists. */
+    void addPlaceholder(String tag, String kit) {
+        var _ = apply(new Command.CreateResource(Resource.of(new Tag(tag), kit, tag, new TreeMap<>())));
     }
 
     @Override

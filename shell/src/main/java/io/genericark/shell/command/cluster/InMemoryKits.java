@@ -23,6 +23,9 @@ import java.util.function.Function;
  */
 final class InMemoryKits implements Function<AdminRequest, KitList> {
 
+    /** A kit that takes any parameter, for a resource whose own kit is unknown. No other kit has such a name. */
+    static final String ANY = ":any";
+
     private final NodeAccess node;
     private final Set<String> trusted;
     private final Map<String, Kit> answered = new HashMap<>();
@@ -51,7 +54,15 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
         return Optional.ofNullable(answered.get(name));
     }
 
+    /** Whether a command would find this kit. */
+    boolean has(String name) {
+        return one(name).kits().stream().anyMatch(kit -> kit.name().equals(name));
+    }
+
     private KitList one(String name) {
+        if (name.equals(ANY)) {
+            return new KitList(List.of(asUsed(name)), List.of(), List.of());
+        }
         if (!trusted.contains(name)) {
             return node.kitsToUse(name);
         }

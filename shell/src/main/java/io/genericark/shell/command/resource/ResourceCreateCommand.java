@@ -11,7 +11,6 @@ import io.genericark.core.command.Command.SetReplication;
 import io.genericark.core.placement.Colocation;
 import io.genericark.core.placement.FailoverPolicy;
 import io.genericark.core.replication.ReplicationPolicy;
-import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.core.rules.KitCompatibility;
 import io.genericark.shell.command.cluster.DefinitionFile;
@@ -167,7 +166,7 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
                 given.everywhere(),
                 given.byNode(),
                 extend == null ? new TreeMap<>() : Extensions.parse(extend),
-                PolicyTable.RESOURCE.change(policyOf(found), policy),
+                PolicyTable.RESOURCE.change(new KitTimeouts(found, given).defaultPolicy(), policy),
                 io.genericark.core.resource.DesiredState.OUT_OF_SERVICE,
                 io.genericark.core.resource.Monitoring.ON);
         var exit = submitter().now(new CreateResource(resource));
@@ -222,14 +221,5 @@ final class ResourceCreateCommand extends Subcommand implements Callable<Integer
                             ? "ark plugin install FILE --all-nodes"
                             : "ark kit push " + row.kit());
         }
-    }
-
-    private static Policy policyOf(AdminReply.Kit kit) {
-        return Policy.DEFAULT
-                .withRestoreTimeoutMillis(kit.restoreTimeoutMillis())
-                .withRemoveTimeoutMillis(kit.removeTimeoutMillis())
-                .withCheckTimeoutMillis(kit.checkTimeoutMillis())
-                .withRecoverTimeoutMillis(kit.recoverTimeoutMillis())
-                .withReleaseMillis(Math.min(kit.releaseMillis(), Policy.LONGEST_RELEASE_MILLIS));
     }
 }

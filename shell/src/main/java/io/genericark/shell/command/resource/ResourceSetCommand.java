@@ -2,6 +2,7 @@ package io.genericark.shell.command.resource;
 
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
+import io.genericark.core.resource.Policy;
 import io.genericark.core.resource.Resource;
 import io.genericark.shell.command.common.CommandSubmitter.Amendment;
 import io.genericark.shell.command.common.KitCheck;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -116,11 +118,13 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
 
     private List<Amendment> amendments(Resource resource) {
         var changes = new ArrayList<Amendment>();
+        UnaryOperator<Policy> withDelay = UnaryOperator.identity();
         if (!parameters.isEmpty()) {
             var given = NodeParameters.split(parameters);
             var kit = KitCheck.find(ark().node().kitsToUse(resource.kit()), resource.kit());
             KitCheck.valid(kit, given);
             new ParameterWarnings(kit, tag).ofGiven(given).forEach(this::tell);
+            withDelay = new KitTimeouts(kit, given)::coveringDelay;
             if (!given.everywhere().isEmpty()) {
                 changes.add(_ -> new Command.SetParameters(tag, given.everywhere()));
             }
@@ -139,9 +143,8 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
                 return new Command.SetReplication(tag, next);
             });
         }
-        if (!others.isEmpty()) {
-            changes.add(seen -> new Command.SetPolicy(
-                    tag, PolicyTable.RESOURCE.change(Lookup.resource(seen, tag).policy(), others)));
+        if (!others.isEmpty() || !withDelay.apply(resource.policy()).equals(resource.policy())) {
+            changes.add(policy(withDelay, others));
         }
         if (!failover.isEmpty()) {
             changes.add(seen -> new Command.SetFailover(
@@ -155,6 +158,14 @@ final class ResourceSetCommand extends Subcommand implements Callable<Integer> {
                             seen.state().policies().rules().colocationOf(tag), colocation)));
         }
         return changes;
+    }
+
+    /** What is given overrides what the delay needs. */
+    private Amendment policy(UnaryOperator<Policy> withDelay, Map<String, String> given) {
+        return seen -> new Command.SetPolicy(
+                tag,
+                PolicyTable.RESOURCE.change(
+                        withDelay.apply(Lookup.resource(seen, tag).policy()), given));
     }
 
     /** True when the resource would run with other parameters than the configured ones after these changes. */
