@@ -26,6 +26,7 @@ import io.genericark.core.state.ClusterStore;
 import io.genericark.core.state.Drain;
 import io.genericark.core.state.Fence;
 import io.genericark.core.state.Fencing;
+import io.genericark.core.state.FencingSettings;
 import io.genericark.core.state.Lineage;
 import io.genericark.core.state.NodeHealth;
 import io.genericark.core.state.NodeMode;
@@ -60,6 +61,9 @@ public final class FormatLevels {
 
     /** What this version reads and writes at most. */
     public static final int NEWEST = 8;
+
+    /** An older node reads the settings, but could not fence with them. */
+    private static final int FENCE_AGENTS = 8;
 
     /** Properties that were added to a record. The codec writes no property that has its value for {@code absent}. */
     static final List<NewProperty> PROPERTIES = List.of(
@@ -137,6 +141,7 @@ public final class FormatLevels {
 
     private static int within(@Nullable Object value) {
         return switch (value) {
+            case FencingSettings settings when settings.usesAgent() -> FENCE_AGENTS;
             case Record fields ->
                 highest(Arrays.stream(Objects.requireNonNull(fields.getClass().getRecordComponents()))
                         .map(component -> within(fields, component))

@@ -9,6 +9,8 @@ import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
 import io.genericark.core.command.Submission;
 import io.genericark.core.state.Feature;
+import io.genericark.core.state.FencingMode;
+import io.genericark.core.state.FencingSettings;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,8 @@ class FormatLevelsTest {
         assertThat(FormatLevels.of(new Command.SetTiming(Timing.WAN))).isEqualTo(5);
         assertThat(FormatLevels.of(form(FormatLevels.OLDEST))).isEqualTo(FormatLevels.OLDEST);
         assertThat(FormatLevels.of(form(5))).isEqualTo(5);
+        assertThat(FormatLevels.of(fencing("ec2-fencing"))).isEqualTo(5);
+        assertThat(FormatLevels.of(fencing("fence:ipmilan"))).isEqualTo(8);
     }
 
     @Test
@@ -56,5 +60,10 @@ class FormatLevelsTest {
 
     private static String json(Command command) {
         return new String(Codec.encode(new Submission(command, "a", 0)), UTF_8);
+    }
+
+    private static Command fencing(String kit) {
+        return new Command.SetFencing(
+                new FencingSettings(kit, FencingMode.AFTER, 1_000, new TreeMap<>(), new TreeMap<>()));
     }
 }

@@ -2,6 +2,7 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.AdminReply;
 import io.genericark.codec.FormatLevels;
 import io.genericark.core.Diagnostic;
 import io.genericark.core.Tag;
@@ -17,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +145,59 @@ class FencingTest {
                         .code())
                 .isZero();
         assertThat(cluster.state().fencing()).isNull();
+    }
+
+    private Ran setAgent(String... parameters) {
+        var declared = Stream.of("ip", "plug", "port_as_ip", "password", "username")
+                .map(name -> new AdminReply.Parameter(name, "TEXT", false, "", ""))
+                .toList();
+        var kit = new AdminReply.Kit(
+                "fence:board",
+                "0",
+                "",
+                "/usr/sbin/fence_board",
+                List.of("FENCE"),
+                List.of(),
+                declared,
+                1,
+                1,
+                1,
+                1,
+                0,
+                List.of(),
+                true);
+        cluster.kits = new AdminReply.KitList(List.of(kit), List.of(), List.of());
+        return ark(Stream.concat(Stream.of("cluster", "set", "fencing", kit.name(), "--no-wait"), Stream.of(parameters))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void settingsWithWhichAFenceAgentCannotWorkAreRefused() {
+        assertThat(setAgent("ip=10.0.9.1").err()).contains("same machine for node-a and node-b", "node-b/ip=VALUE");
+        assertThat(setAgent("node-b/username=admin\naction=on").err()).contains("username has a line break");
+        assertThat(setAgent("action=reboot").err()).contains("action is no parameter", "start-again=true");
+        assertThat(cluster.state().fencing()).isNull();
+    }
+
+    @Test
+    void aPasswordInClearTextGetsANote() {
+        assertThat(setAgent("password=secret:ipmi").err()).isEmpty();
+        assertThat(setAgent("node-a/password=hunter2").err())
+                .contains("stored in clear text", "ark cluster set fencing fence:board node-a/password=secret:FILE")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void theSettingsOfAFenceAgentCanBeExportedAndApplied() throws IOException {
+        setAgent("password=secret:ipmi", "node-a/ip=10.0.9.1", "node-b/ip=10.0.9.2");
+        var settings = Objects.requireNonNull(cluster.state().fencing()).settings();
+        var file = Files.writeString(
+                dir.resolve("cluster.ark"), ark("cluster", "export").out());
+        ark("cluster", "set", "fencing", "off");
+
+        assertThat(ark("cluster", "apply", file.toString(), "--yes").code()).isZero();
+
+        assertThat(Objects.requireNonNull(cluster.state().fencing()).settings()).isEqualTo(settings);
     }
 
     @Test

@@ -26,6 +26,11 @@ public record FencingSettings(
         nodeParameters = Collections.unmodifiableSortedMap(new TreeMap<>(nodeParameters));
     }
 
+    /** Whether the kit is a fence agent, such as {@code fence:ipmilan}. */
+    public boolean usesAgent() {
+        return kit.startsWith("fence:");
+    }
+
     /** The parameters with which this node is shut down. */
     public SortedMap<String, String> parametersFor(NodeId node) {
         var all = new TreeMap<>(parameters);

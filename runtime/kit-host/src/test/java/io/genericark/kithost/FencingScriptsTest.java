@@ -8,6 +8,7 @@ import io.genericark.kitclient.protocol.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,18 @@ class FencingScriptsTest {
                     .isEqualTo(Outcome.UNSUPPORTED);
             host.lease(Duration.ZERO);
             assertThat(fence(host, "off").reason()).contains("lease");
+        }
+    }
+
+    @Test
+    void aCheckThatHangsDoesNotDelayThePowerOff(@TempDir Path directory) throws IOException {
+        new ScriptFiles(directory).executable("slow", "fence", "exit 0").executable("slow", "fenceCheck", "sleep 600");
+        try (HostUnderTest host = new HostUnderTest(directory)) {
+            assertThat(host.ready().refused()).isEmpty();
+            long check = host.start("slow", KitAction.FENCE_CHECK, "fence:node-b", Map.of(), 0, 600_000);
+
+            assertThat(fence(host, "slow").outcome()).isEqualTo(Outcome.OK);
+            assertThat(host.answer(check).outcome()).isEqualTo(Outcome.CANCELLED);
         }
     }
 

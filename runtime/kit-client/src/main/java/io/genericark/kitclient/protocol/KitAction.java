@@ -76,7 +76,7 @@ public enum KitAction {
             "fenceCheck",
             Ability.FENCE_CHECK,
             Effect.READS,
-            Cancelled.NEVER,
+            Cancelled.BY_FENCE,
             Script.FUNCTION_OR_FILE,
             "fence check (whether that would work)"),
     DATA_CHECK(
@@ -152,6 +152,7 @@ public enum KitAction {
     private enum Cancelled {
         NEVER,
         BY_START_OR_STOP,
+        BY_FENCE,
         /** By every action but the periodic checks that run in the background. */
         BY_ANY_FOREGROUND
     }
@@ -242,6 +243,7 @@ public enum KitAction {
         return switch (cancelled) {
             case NEVER -> false;
             case BY_START_OR_STOP -> other.effect == Effect.STARTS || other.effect == Effect.STOPS;
+            case BY_FENCE -> other == FENCE;
             case BY_ANY_FOREGROUND ->
                 other.cancelled != Cancelled.BY_ANY_FOREGROUND && other != DATA_CHECK && !other.replicates();
         };

@@ -36,23 +36,29 @@ record AdapterRun(KitContext ctx, KitAction action, ActionProcesses processes) {
 
     /** The same with a shorter timeout, which leaves time for further programs. */
     ChildResult run(List<String> argv, Map<String, String> environment, Duration timeout) throws KitException {
-        return run(argv, environment, timeout, processes::run);
+        return run(argv, environment, "", timeout, processes::run);
     }
 
     /** The same for a program whose output belongs in the log. */
     ChildResult runLogged(List<String> argv, Map<String, String> environment, Duration timeout) throws KitException {
-        return run(argv, environment, timeout, processes::runLogged);
+        return run(argv, environment, "", timeout, processes::runLogged);
+    }
+
+    /** The same for a program that reads its standard input. */
+    ChildResult runWithInput(List<String> argv, String input, Duration timeout) throws KitException {
+        return run(argv, Map.of(), input, timeout, processes::run);
     }
 
     private interface Start {
         ChildResult run(ExecRequest request) throws InterruptedException;
     }
 
-    private ChildResult run(List<String> argv, Map<String, String> environment, Duration timeout, Start start)
+    private ChildResult run(
+            List<String> argv, Map<String, String> environment, String input, Duration timeout, Start start)
             throws KitException {
         try {
             ChildResult result = start.run(
-                    new ExecRequest(argv, timeout, Optional.empty(), Optional.empty(), environment, Map.of(), ""));
+                    new ExecRequest(argv, timeout, Optional.empty(), Optional.empty(), environment, Map.of(), input));
             Optional<ScriptFault> fault = ScriptFault.of(argv.getFirst(), result);
             if (fault.isPresent()) {
                 throw fault.get().exception(action);

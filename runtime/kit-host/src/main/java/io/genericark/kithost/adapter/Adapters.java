@@ -7,13 +7,14 @@ import io.genericark.kitclient.protocol.KitInfo;
 import io.genericark.kithost.child.Children;
 import io.genericark.process.Platform;
 import io.genericark.process.Services;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Creates kits on demand for OCF agents ({@code ocf:PROVIDER:NAME}), systemd units ({@code systemd:UNIT}) and Windows services
- * ({@code service:NAME}) of this machine. Thread-safe; blocks while an agent describes itself for the first time.
+ * Creates kits on demand for OCF agents ({@code ocf:PROVIDER:NAME}), fence agents ({@code fence:NAME}), systemd units
+ * ({@code systemd:UNIT}) and Windows services ({@code service:NAME}) of this machine. Thread-safe; blocks while an agent describes itself for the first time.
  */
 public final class Adapters {
 
@@ -23,15 +24,21 @@ public final class Adapters {
     private final AdapterSettings settings;
     private final Children children;
     private final OcfAgents agents;
+    private final FenceAgents fenceAgents;
     private final UnitHistory units = new UnitHistory();
 
     private final UnitOrder order = UnitOrder.ofThisNode();
 
     /** Reads no kit yet. */
     public Adapters(AdapterSettings settings, Children children) {
+        this(settings, FenceAgents.DIRECTORIES, children);
+    }
+
+    Adapters(AdapterSettings settings, List<Path> fenceDirectories, Children children) {
         this.settings = settings;
         this.children = children;
         this.agents = new OcfAgents(settings, children);
+        this.fenceAgents = new FenceAgents(fenceDirectories, settings, children);
     }
 
     /** Whether the name has the form of an adapted kit. */
@@ -54,6 +61,15 @@ public final class Adapters {
                             "run this command on a Windows node, or write systemd:UNIT for a unit"));
             return ServiceKit.of(name.substring(ServiceKit.PREFIX.length()), services, children);
         }
+        if (name.startsWith(FenceAgents.PREFIX)) {
+            if (Platform.isWindows()) {
+                throw unusable(
+                        name,
+                        "fence agents are not supported on Windows",
+                        "use ec2-fencing, or write a fencing kit as batch files or in JavaScript");
+            }
+            return fenceAgents.find(name.substring(FenceAgents.PREFIX.length()));
+        }
         if (Platform.isWindows()) {
             throw unusable(
                     name,
@@ -67,7 +83,9 @@ public final class Adapters {
             return SystemdKit.of(name.substring(SYSTEMD.length()), settings, children, units, order);
         }
         throw unusable(
-                name, "the name is not valid", "write ocf:PROVIDER:NAME for an OCF agent, systemd:UNIT for a unit");
+                name,
+                "the name is not valid",
+                "write ocf:PROVIDER:NAME for an OCF agent, systemd:UNIT for a unit, fence:NAME for a fence agent");
     }
 
     /**
@@ -96,6 +114,7 @@ public final class Adapters {
             return List.of(ServiceKit.FAMILY);
         }
         List<KitFamily> families = new ArrayList<>(agents.families());
+        fenceAgents.family().ifPresent(families::add);
         SystemdKit.family(settings).ifPresent(families::add);
         return families;
     }

@@ -6,7 +6,6 @@ import io.genericark.api.ParameterSpec;
 import io.genericark.api.ParameterType;
 import io.genericark.kitclient.protocol.AgentParameters;
 import io.genericark.kitclient.protocol.StartDelay;
-import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,15 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.InputSource;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * The description of an OCF agent, from the XML of its {@code meta-data} action. Pure: external entities and documents are not
@@ -78,15 +69,11 @@ record OcfMetaData(
      * @throws IllegalArgumentException what is wrong
      */
     static OcfMetaData read(String name, String xml, Duration release, List<ParameterSpec> added) {
-        Element agent = parse(xml);
-        if (!agent.getTagName().equals("resource-agent")) {
-            throw new IllegalArgumentException(
-                    "its meta-data begins with <" + agent.getTagName() + "> instead of <resource-agent>");
-        }
+        Element agent = AgentXml.agent(xml);
         TreeMap<String, Duration> timeouts = new TreeMap<>();
         TreeMap<String, Duration> intervals = new TreeMap<>();
         Set<Integer> depths = new TreeSet<>();
-        for (Element action : below(agent, "actions", "action")) {
+        for (Element action : AgentXml.below(agent, "actions", "action")) {
             String word = action.getAttribute("name");
             int depth = number(action.getAttribute("depth"));
             if (word.equals("monitor") && depth > 0) {
@@ -101,8 +88,8 @@ record OcfMetaData(
         own.addAll(added);
         KitDescriptor descriptor = new KitDescriptor(
                 name,
-                version(agent),
-                text(agent, "shortdesc"),
+                AgentXml.version(agent),
+                AgentXml.text(agent, "shortdesc"),
                 parameters(agent, own),
                 timeouts(timeouts).withRelease(release));
         return new OcfMetaData(
@@ -115,38 +102,11 @@ record OcfMetaData(
                         .orElse(CHECK_EVERY));
     }
 
-    private static Element parse(String xml) {
-        try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-            factory.setFeature("http://xml.org/sax/features/external-general-entities", false);
-            factory.setFeature("http://xml.org/sax/features/external-parameter-entities", false);
-            factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
-            factory.setAttribute(XMLConstants.ACCESS_EXTERNAL_DTD, "");
-            factory.setAttribute(XMLConstants.ACCESS_EXTERNAL_SCHEMA, "");
-            factory.setXIncludeAware(false);
-            factory.setExpandEntityReferences(false);
-            DocumentBuilder builder = factory.newDocumentBuilder();
-            builder.setErrorHandler(new DefaultHandler()); // throws fatal errors and prints nothing
-            return builder.parse(new InputSource(new StringReader(xml))).getDocumentElement();
-        } catch (SAXException | java.io.IOException e) {
-            throw new IllegalArgumentException("its meta-data is not well-formed XML: " + e.getMessage(), e);
-        } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("no hardened XML parser in this Java: " + e.getMessage(), e);
-        }
-    }
-
-    private static String version(Element agent) {
-        String attribute = agent.getAttribute("version");
-        String element = text(agent, "version");
-        return !attribute.isEmpty() ? attribute : element.isEmpty() ? "0" : element;
-    }
-
     /** Leaves out a declaration that repeats a name, or whose name no parameter can have. */
     private static List<ParameterSpec> parameters(Element agent, List<ParameterSpec> own) {
         List<ParameterSpec> specs = new ArrayList<>();
         Set<String> taken = new HashSet<>(names(own));
-        for (Element parameter : below(agent, "parameters", "parameter")) {
+        for (Element parameter : AgentXml.below(agent, "parameters", "parameter")) {
             String name = parameter.getAttribute("name");
             if (AgentParameters.isValidName(name) && taken.add(name)) {
                 specs.add(parameter(parameter));
@@ -168,10 +128,11 @@ record OcfMetaData(
     /** Agents read text. A declared boolean or number counts only if the agent's own default has that type. */
     private static ParameterSpec parameter(Element parameter) {
         String name = parameter.getAttribute("name");
-        Optional<Element> content = children(parameter, "content").stream().findFirst();
+        Optional<Element> content =
+                AgentXml.children(parameter, "content").stream().findFirst();
         String declared =
                 content.map(element -> element.getAttribute("default")).orElse("");
-        String help = help(parameter);
+        String help = AgentXml.help(parameter);
         boolean required = List.of("1", "true", "yes").contains(parameter.getAttribute("required"));
         String type = content.map(element -> element.getAttribute("type")).orElse("string");
         ParameterSpec number = spec(name, ParameterType.INTEGER, required, "", help);
@@ -193,12 +154,6 @@ record OcfMetaData(
                 Optional.of(declared).filter(text -> !text.isEmpty()),
                 new ParameterSpec.Bounds.Any(),
                 help);
-    }
-
-    private static String help(Element parameter) {
-        String brief = text(parameter, "shortdesc");
-        String whole = brief.isEmpty() ? text(parameter, "longdesc") : brief;
-        return whole.replaceAll("\\s+", " ").strip();
     }
 
     private static ActionTimeouts timeouts(TreeMap<String, Duration> given) {
@@ -234,29 +189,5 @@ record OcfMetaData(
 
     private static int number(String text) {
         return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
-    }
-
-    private static List<Element> below(Element parent, String list, String each) {
-        return children(parent, list).stream()
-                .flatMap(found -> children(found, each).stream())
-                .toList();
-    }
-
-    private static String text(Element parent, String tag) {
-        return children(parent, tag).stream()
-                .findFirst()
-                .map(element -> String.valueOf(element.getTextContent()).strip())
-                .orElse("");
-    }
-
-    private static List<Element> children(Element parent, String tag) {
-        List<Element> found = new ArrayList<>();
-        NodeList nodes = parent.getChildNodes();
-        for (int i = 0; i < nodes.getLength(); i++) {
-            if (nodes.item(i) instanceof Element element && element.getTagName().equals(tag)) {
-                found.add(element);
-            }
-        }
-        return found;
     }
 }

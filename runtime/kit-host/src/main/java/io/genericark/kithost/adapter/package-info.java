@@ -1,14 +1,16 @@
 /**
- * Kits for existing OCF agents and systemd units, which run unmodified. Read {@link io.genericark.kithost.adapter.Adapters}
+ * Kits for existing OCF agents, fence agents and systemd units, which run unmodified. Read {@link io.genericark.kithost.adapter.Adapters}
  * first.
  *
  * <ul>
  *   <li>{@link io.genericark.kithost.adapter.Adapters}: finds the kit for a name such as {@code ocf:heartbeat:IPaddr2}.
  *   <li>{@code OcfAgents}, {@code OcfMetaData}, {@code OcfKit}, {@code OcfRun}, {@code OcfExit}: OCF resource agents.
  *   <li>{@code PromotableAgent}, {@code Promotion}: agents that run as one promoted instance.
+ *   <li>{@code FenceAgents}, {@code FenceMetaData}, {@code UnsafeFenceAgents}, {@code FenceKit}, {@code FenceParameters},
+ *       {@code FenceRun}: fence agents.
  *   <li>{@code SystemdKit}, {@code UnitState}, {@code UnitHistory}, {@code UnitStarters}, {@code UnitTimeouts}, {@code LoadProblem}:
  *       systemd units.
- *   <li>{@code AdapterKit}, {@code AdapterRun}: what both have in common.
+ *   <li>{@code AdapterKit}, {@code AdapterRun}, {@code AgentXml}: what they have in common.
  *   <li>{@code ReleaseScript}, {@code OcfRelease}: what the guard runs when the lease expires.
  * </ul>
  *

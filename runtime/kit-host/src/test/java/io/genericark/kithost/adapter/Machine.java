@@ -36,6 +36,10 @@ record Machine(Path directory) {
         return ocfRoot().resolve("resource.d/heartbeat").resolve(name);
     }
 
+    Path fenceAgents() {
+        return directory.resolve("sbin");
+    }
+
     AdapterSettings settings() {
         return new AdapterSettings(
                 ocfRoot(),
@@ -47,6 +51,7 @@ record Machine(Path directory) {
     Adapters adapters() {
         return new Adapters(
                 settings(),
+                List.of(fenceAgents()),
                 new Children(directory.resolve("output"), new ProcessMarker("ARK_RUN", directory.toString())));
     }
 

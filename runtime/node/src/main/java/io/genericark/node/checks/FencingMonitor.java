@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * change of the settings, and then from time to time. Changes nothing. For one thread; blocks as long as the kit does.
  */
 final class FencingMonitor {
-    static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(20);
 
     private final NodeId self;
     private final Duration interval;
@@ -40,6 +40,11 @@ final class FencingMonitor {
         this.interval = interval;
         this.outside = outside;
         this.nanoTime = nanoTime;
+    }
+
+    /** The time for the check of one node. The kit of a fence agent limits each call itself, and knows how slow its device may be. */
+    static long timeoutMillis(FencingSettings settings) {
+        return settings.usesAgent() ? settings.timeoutMillis() : CHECK_TIMEOUT.toMillis();
     }
 
     /** Checks if that is due, and reports what the cluster does not know yet. */
@@ -60,6 +65,10 @@ final class FencingMonitor {
                 || !last.targets().equals(targets)
                 || nanoTime.getAsLong() - last.dueNanos() >= 0) {
             last = check(fencing.settings(), targets);
+            var now = outside.state().fencing();
+            if (now == null || !now.settings().equals(last.settings())) {
+                return; // the cluster would take the result for one of the new settings
+            }
             done = last;
         }
         var known = fencing.check(own);
@@ -71,7 +80,7 @@ final class FencingMonitor {
     private Done check(FencingSettings settings, List<NodeId> targets) throws InterruptedException {
         var found = new LinkedHashMap<NodeId, FromHost.Finished>();
         for (var target : targets) {
-            found.put(target, KitAnswers.await(outside.checkFencing(settings, target), CHECK_TIMEOUT.toMillis()));
+            found.put(target, KitAnswers.await(outside.checkFencing(settings, target), timeoutMillis(settings)));
         }
         var elsewhere = found.entrySet().stream()
                 .filter(each -> !each.getKey().equals(self))

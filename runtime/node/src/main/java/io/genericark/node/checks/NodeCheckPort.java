@@ -42,7 +42,7 @@ record NodeCheckPort(NodeContext node, KitHosts kitHosts) implements CheckPort {
                 settings.kit(),
                 KitAction.FENCE_CHECK,
                 settings.parametersFor(target),
-                FencingMonitor.CHECK_TIMEOUT.toMillis());
+                FencingMonitor.timeoutMillis(settings));
     }
 
     @Override

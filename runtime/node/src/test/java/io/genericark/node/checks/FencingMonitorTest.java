@@ -37,6 +37,7 @@ class FencingMonitorTest implements StrictCheckPort {
     private List<Preflight.Finding> findings = List.of();
     private List<Preflight.Finding> ownFindings = List.of();
     private long now;
+    private Runnable meanwhile = () -> {};
     private final FencingMonitor monitor = new FencingMonitor(A, Duration.ofHours(1), this, () -> now);
 
     @Override
@@ -47,6 +48,7 @@ class FencingMonitorTest implements StrictCheckPort {
     @Override
     public CompletableFuture<FromHost.Finished> checkFencing(FencingSettings settings, NodeId target) {
         checked.add(target);
+        meanwhile.run();
         return CompletableFuture.completedFuture(new FromHost.Finished(
                 1,
                 outcome,
@@ -113,6 +115,19 @@ class FencingMonitorTest implements StrictCheckPort {
         monitor.tick();
         assertThat(reported().getLast().sentence())
                 .isEqualTo("a could not shut b down: ec2:StopInstances: denied. Next: allow it");
+    }
+
+    @Test
+    void aResultIsNotReportedForSettingsThatHaveChangedDuringTheCheck() throws InterruptedException {
+        form();
+        set(FencingMode.AFTER);
+        meanwhile = () -> set(FencingMode.BEFORE);
+
+        monitor.tick();
+        assertThat(Objects.requireNonNull(state.fencing()).checks()).isEmpty();
+
+        monitor.tick();
+        assertThat(reported()).isEmpty();
     }
 
     @Test

@@ -8,9 +8,11 @@ import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.command.common.KitCheck;
 import io.genericark.shell.command.common.NodeParameters;
 import io.genericark.shell.command.common.ParameterWarnings;
+import io.genericark.shell.command.common.PasswordHints;
 import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.WaitOptions;
 import io.genericark.shell.command.completion.KitNames;
+import io.genericark.shell.command.completion.ParameterNames;
 import io.genericark.shell.command.syntax.FencingSyntax;
 import io.genericark.shell.command.syntax.TimingSyntax;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -73,6 +75,7 @@ final class ClusterSetCommand extends Subcommand {
             footer = {
                 "",
                 "Example: ark cluster set fencing ec2-fencing --mode before node-a/instance-id=i-0a1 node-b/instance-id=i-0b2",
+                "         ark cluster set fencing fence:ipmilan username=admin password=secret:ipmi node-a/ip=10.0.9.1 node-b/ip=10.0.9.2",
                 "         ark cluster set fencing off"
             })
     int fencing(
@@ -86,6 +89,7 @@ final class ClusterSetCommand extends Subcommand {
                             index = "1..*",
                             arity = "0..*",
                             paramLabel = "NAME=VALUE",
+                            completionCandidates = ParameterNames.class,
                             description = "parameters of the kit; NODE/NAME=VALUE: to shut that node down")
                     @Nullable
                     List<String> words,
@@ -110,17 +114,15 @@ final class ClusterSetCommand extends Subcommand {
             return submitter.service(new SetFencing(null), wait, FencingView::checked);
         }
         var found = KitCheck.find(ark().node().kitsToUse(kit), kit);
-        Function<ClusterSnapshot, FencingSettings> settings = seen -> FencingSyntax.parse(
-                found,
-                words == null ? List.of() : words,
-                mode,
-                attempt == null ? null : attempt.toMillis(),
-                seen.state());
+        var given = words == null ? List.<String>of() : words;
+        Function<ClusterSnapshot, FencingSettings> settings = seen ->
+                FencingSyntax.parse(found, given, mode, attempt == null ? null : attempt.toMillis(), seen.state());
         if (found.acceptsUndeclared()) {
             new ParameterWarnings(found, "fencing")
                     .ofAll(NodeParameters.of(settings.apply(snapshot())))
                     .forEach(this::tell);
         }
+        PasswordHints.ofFencing(kit, FencingSyntax.split(given)).forEach(this::tell);
         return submitter.service(seen -> new SetFencing(settings.apply(seen)), wait, FencingView::checked);
     }
 

@@ -25,7 +25,7 @@ public record ParameterNames(Ark ark) implements DescribedNames {
         }
     }
 
-    /** After {@code --kit}, or that of the resource after {@code resource set}, or after {@code kit test} or {@code run}. */
+    /** After {@code --kit}, or that of the resource after {@code resource set}, or after {@code kit test}, {@code run} or {@code fencing}. */
     private Optional<String> kit() {
         return after("--kit")
                 .or(() -> after("set")
@@ -33,7 +33,8 @@ public record ParameterNames(Ark ark) implements DescribedNames {
                                 ark.node().snapshot().state().resources().get(new Tag(tag))))
                         .map(Resource::kit))
                 .or(() -> after("test"))
-                .or(() -> after("run"));
+                .or(() -> after("run"))
+                .or(() -> after("fencing"));
     }
 
     private Optional<String> after(String word) {

@@ -59,10 +59,14 @@ public final class FencingSyntax {
                 everywhere,
                 byNode);
         requireComplete(kit, settings, state);
+        if (settings.usesAgent()) {
+            FenceAgentSettings.check(kit, settings, state);
+        }
         return settings;
     }
 
-    private static Map<String, String> split(List<String> words) {
+    /** The values by {@code NAME} or {@code NODE/NAME}. */
+    public static Map<String, String> split(List<String> words) {
         var pairs = new LinkedHashMap<String, String>();
         for (var word : words) {
             var at = word.indexOf('=');

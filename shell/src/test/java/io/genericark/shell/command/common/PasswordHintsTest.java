@@ -25,6 +25,7 @@ class PasswordHintsTest {
         "password, ''",
         "password-file, /etc/db.pass",
         "password-secret, db",
+        "password_script, /etc/ark/ipmi-password",
         "port, 80",
         "compass, north",
         "bypass, true"
