@@ -157,10 +157,10 @@ public final class StoreLease {
         var givesBack = isGivenBack(store, vote)
                 || (needsNoLonger(step, store) && !step.keeps(Safeguard.VOTE_GIVEN_BACK_IN_LOG));
         if (mine && !givesBack) {
-            if (isBeatDue(step, store, vote) && !(hasMajority(step) && yieldsVote(step))) {
+            if (isBeatDue(step, store, vote) && !yieldsVote(step)) {
                 write(step, store, seen, own(step, vote, vote.number(), vote.fromRest()));
             }
-        } else if (needs(step) || isLeftBehind(step, vote)) {
+        } else if ((needs(step) || isLeftBehind(step, vote)) && !FailedStopEviction.isEvicted(step)) {
             // a vote that this node has given back is as good as one at rest: no other node has had it since
             var fromRest = mine || vote.of() == null;
             if (fromRest || isAbandoned(step, store, seen)) {
@@ -256,8 +256,9 @@ public final class StoreLease {
         return StalledNodes.needsVote(step) || FailedStopEviction.needsVote(step);
     }
 
+    /** An evicted node does not join, so the other node has no lease without the vote. */
     private static boolean yieldsVote(NodeStep step) {
-        return StalledNodes.yieldsVote(step) || FailedStopEviction.isEvicted(step);
+        return (hasMajority(step) && StalledNodes.yieldsVote(step)) || FailedStopEviction.isEvicted(step);
     }
 
     private static boolean isLeaseEnding(NodeStep step) {
