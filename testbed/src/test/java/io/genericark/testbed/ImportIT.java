@@ -40,6 +40,7 @@ class ImportIT {
     @Test
     void theUsualLayoutsPassValidationAsTheyAreAndWhenCompleted() throws IOException {
         requireFile(Path.of("/usr/lib/ocf/resource.d/heartbeat/SAPInstance"), "resource-agents");
+        requireFile(Path.of("/usr/sbin/fence_apc_snmp"), "fence-agents");
         try (var cluster = ScriptCluster.withSample("filesystem", directory, List.of(A, B), "");
                 var files =
                         Files.list(ROOT.resolve("shell/importers/src/test/resources/io/genericark/shell/pacemaker"))) {
@@ -75,7 +76,9 @@ class ImportIT {
                 <resources><group id="billing">
                 <meta_attributes id="m"><nvpair id="n" name="migration-threshold" value="1"/></meta_attributes>
                 <primitive id="fs1" class="ocf" provider="heartbeat" type="Dummy"/>
-                <primitive id="ip1" class="ocf" provider="heartbeat" type="Dummy"/>
+                <primitive id="ip1" class="ocf" provider="heartbeat" type="Dummy">
+                      <operations><op id="o" name="monitor" interval="10s"/></operations>
+                    </primitive>
                 </group></resources>
                 </configuration></cib>
                 """);
@@ -144,7 +147,7 @@ class ImportIT {
             var file = Files.writeString(directory.resolve("cluster.ark"), text);
             assertThat(node.ark("cluster", "apply", file.toString(), "--plan"))
                     .as(text)
-                    .doesNotContain("ark:", "Nothing was done")
+                    .doesNotContain("ark:", "Nothing was done", "does not declare")
                     .contains("create");
         }
     }

@@ -95,11 +95,12 @@ class OcfCallsTest {
 
     @Test
     void anAgentGetsWhatItsMetaDataDoesNotAllow() throws Exception {
-        succeeds(restore("odd", Map.of("journal", "main", "grace", "10s", "audit", "Yes")));
+        succeeds(restore("odd", Map.of("journal", "main", "grace", "10s", "audit", "Yes", "OCF_RESKEY_1", "disk")));
         release("odd");
 
         for (var action : List.of("start", "stop")) {
-            assertThat(parameters("odd", action)).containsExactlyInAnyOrder("journal=main", "grace=10s", "audit=Yes");
+            assertThat(parameters("odd", action))
+                    .containsExactlyInAnyOrder("journal=main", "grace=10s", "audit=Yes", "1=disk");
         }
     }
 

@@ -80,7 +80,8 @@ record OcfAgent(String provider, String type, Path program, AdapterSettings sett
         ctx.parameters().asTexts().forEach((name, text) -> {
             if (metaData.agentParameters().isAdvisory(name)
                     && (ReleaseScript.isVariable(name) || metaData.declares(name))) {
-                environment.put("OCF_RESKEY_" + name, text);
+                // the prefix is the way to give a name that does not begin with a letter
+                environment.put(name.startsWith("OCF_RESKEY_") ? name : "OCF_RESKEY_" + name, text);
             }
         });
         environment.put("OCF_RESKEY_CRM_meta_name", action);

@@ -3,6 +3,7 @@ package io.genericark.shell.lifekeeper;
 import static io.genericark.shell.migration.TranslatedResource.BLANK;
 
 import io.genericark.shell.migration.Draft;
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.TranslatedResource;
 import io.genericark.shell.migration.TranslatedResource.Goal;
 import io.genericark.shell.migration.Translation;
@@ -34,6 +35,19 @@ public final class LifeKeeperTranslation {
     private static final String FILESYSTEM = "filesystem";
     private static final int HOST_PREFIX = 32;
 
+    /**
+     * How LifeKeeper calls the scripts by default. It checks only what is in service, so a quickCheck may start what it finds missing. A check
+     * that times out is no failure, and the other actions have no timeout.
+     */
+    private static final List<Map.Entry<String, String>> DEFAULT_POLICIES = List.of(
+            Map.entry("check-after-remove", "off"),
+            Map.entry("check-interval", "120s"),
+            Map.entry("check-timeout", "22s"),
+            Map.entry("unanswered", "0"),
+            Map.entry("restore-timeout", "1h"),
+            Map.entry("remove-timeout", "1h"),
+            Map.entry("recover-timeout", "1h"));
+
     private final StatusDisplay display;
     private final Draft draft;
     /** The name here of each machine. */
@@ -59,7 +73,13 @@ public final class LifeKeeperTranslation {
     private Translation translate() {
         display.remarks.forEach(remark -> draft.remark(remark.line(), remark.text()));
         for (var listed : display.resources.values()) {
-            if (DISKS.contains(listed.type)) {
+            if (listed.type.equals("database/hana")) {
+                draft.step(
+                        Step.unsupported(
+                                listed.line,
+                                "Keep " + listed.tag
+                                        + " on LifeKeeper, with all that needs it. It cannot be migrated: there is no kit for HANA system replication"));
+            } else if (DISKS.contains(listed.type)) {
                 draft.remark(listed.line, listed.tag + " of type " + listed.type + ": disks are not resources here");
             } else {
                 translated.put(listed, create(listed));
@@ -89,12 +109,16 @@ public final class LifeKeeperTranslation {
     private TranslatedResource application(ListedResource listed) {
         var resource = draft.addWithOwnKit(listed.tag, listed.id, listed.line);
         resource.parameters.put("info", listed.info);
-        // LifeKeeper checks only what is in service, so a quickCheck may start what it finds missing
-        resource.policies.put("check-after-remove", "off");
-        draft.step(
+
+        DEFAULT_POLICIES.forEach(policy -> resource.policies.put(policy.getKey(), policy.getValue()));
+        draft.step(Step.setup(
                 listed.line,
                 "Copy the scripts of " + listed.tag + " to scripts/" + resource.kit
-                        + "/ as restore, remove, quickCheck and recover: docs/kits/adapters.md");
+                        + "/ as restore, remove, quickCheck and recover: docs/kits/adapters.md"));
+        draft.step(Step.setup(
+                listed.line,
+                "Measure restore and remove of " + resource.tag
+                        + ", and lower their timeouts: docs/guides/migrate.md#times"));
         return resource;
     }
 
@@ -140,6 +164,8 @@ public final class LifeKeeperTranslation {
                 draft.dependencies.add(parent, resource);
             } else if (child == null) {
                 hold(parent, listed.line, "Add " + tag + ", which " + parent.tag + " needs and the file does not list");
+            } else if (!DISKS.contains(child.type)) {
+                hold(parent, listed.line, "Make sure that " + parent.tag + " is safe without " + tag);
             } else if (parent.kit.equals(FILESYSTEM)) {
                 hold(
                         parent,

@@ -1,6 +1,7 @@
 package io.genericark.shell.lifekeeper;
 
 import io.genericark.shell.migration.Draft;
+import io.genericark.shell.migration.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,25 +59,26 @@ final class MachineSettings {
             if (failed != null) {
                 confirm(draft, flag, line, failed);
             } else if (!SILENT.matcher(flag).matches()) {
-                draft.step(line, "Replace the flag " + flag + " if it is still needed: docs/guides/migrate.md#flags");
+                draft.step(Step.review(
+                        line, "Replace the flag " + flag + " if it is still needed: docs/guides/migrate.md#flags"));
             }
         });
         if (nodes.size() < 2) {
             return;
         }
         if (strategyLine > 0 && !switchesOver) {
-            draft.step(
+            draft.step(Step.review(
                     strategyLine,
-                    "Plan for a failover when " + machine + " shuts down, which its shutdown strategy prevented:"
-                            + " docs/guides/migrate.md#flags");
+                    "Plan for a failover when " + machine
+                            + " shuts down, which its shutdown strategy prevented: docs/guides/migrate.md#flags"));
         }
         var unknown = nodes.keySet().stream()
                 .filter(each -> strategyLine == 0 || !each.equals(machine))
                 .toList();
-        draft.step(
+        draft.step(Step.review(
                 lastLine,
                 "Check the flags and the shutdown strategy of " + String.join(", ", unknown)
-                        + ", which the file does not have: docs/guides/migrate.md#flags");
+                        + ", which the file does not have: docs/guides/migrate.md#flags"));
     }
 
     private static void confirm(Draft draft, String flag, int line, String failed) {
@@ -89,9 +91,9 @@ final class MachineSettings {
                 line,
                 "the flag " + flag + " became failover=ask, which asks for every node, and also when a resource fails"
                         + " or a node stops");
-        draft.step(
+        draft.step(Step.review(
                 line,
                 "If /etc/default/LifeKeeper changes CONFIRMSOTO or CONFIRMSODEF, set failover-timeout and"
-                        + " failover-default to match: docs/guides/migrate.md#flags");
+                        + " failover-default to match: docs/guides/migrate.md#flags"));
     }
 }

@@ -64,9 +64,9 @@ public final class Draft {
     private final Map<String, TranslatedResource> resources = new LinkedHashMap<>();
     private final Set<TranslatedResource> incomplete = new HashSet<>();
     private final Set<Remark> remarks = new LinkedHashSet<>();
-    private final Set<Remark> steps = new HashSet<>();
-    private final Set<Remark> holdingAll = new HashSet<>();
-    private final Map<Remark, Set<TranslatedResource>> holding = new HashMap<>();
+    private final Map<Remark, Step> steps = new HashMap<>();
+    private final Set<Step> holdingAll = new HashSet<>();
+    private final Map<Step, Set<TranslatedResource>> holding = new HashMap<>();
     private final List<Setting> settings = new ArrayList<>();
     private final List<WrittenCommand> proposals = new ArrayList<>();
 
@@ -105,9 +105,9 @@ public final class Draft {
             var node = free.take(name, "node");
             nodes.put(name, node);
             if (!node.equals(name)) {
-                step(
+                step(Step.setup(
                         line,
-                        "Install the node " + name + " under the name " + node + ", because it cannot keep its name");
+                        "Install the node " + name + " under the name " + node + ", because it cannot keep its name"));
             }
         });
         return nodes;
@@ -199,21 +199,31 @@ public final class Draft {
     }
 
     /** Notes something that a person has to do, and that no hierarchy waits for. */
-    public void step(int line, String text) {
-        remark(line, text);
-        steps.add(new Remark(line, text));
+    public void step(Step step) {
+        remarks.add(step.asRemark());
+        steps.put(step.asRemark(), step);
     }
 
     /** Notes a step without which the hierarchies of these resources must not start. */
+    public void hold(Collection<TranslatedResource> held, Step step) {
+        step(step);
+        holding.computeIfAbsent(step, _ -> new HashSet<>()).addAll(held);
+    }
+
+    /** Holds the hierarchies of these resources for a review. */
     public void hold(Collection<TranslatedResource> held, int line, String text) {
-        step(line, text);
-        holding.computeIfAbsent(new Remark(line, text), _ -> new HashSet<>()).addAll(held);
+        hold(held, Step.review(line, text));
     }
 
     /** Notes a step without which nothing may start. */
+    public void holdAll(Step step) {
+        step(step);
+        holdingAll.add(step);
+    }
+
+    /** Holds everything for a review. */
     public void holdAll(int line, String text) {
-        step(line, text);
-        holdingAll.add(new Remark(line, text));
+        holdAll(Step.review(line, text));
     }
 
     /** Holds a resource whose commands a person has to complete. */
@@ -226,7 +236,9 @@ public final class Draft {
         hierarchies().forEach(each -> dependencies.roots(each.iterator().next()).forEach(this::remarkOnService));
         var sorted =
                 remarks.stream().sorted(Comparator.comparingInt(Remark::line)).toList();
-        var numbered = sorted.stream().filter(steps::contains).toList();
+        var numbered = sorted.stream()
+                .flatMap(each -> Stream.ofNullable(steps.get(each)))
+                .toList();
         var commands = new ArrayList<String>();
         var later = new ArrayList<String>();
         for (var setting : definition()) {
@@ -288,7 +300,7 @@ public final class Draft {
                 && dependencies.below(resource).stream().noneMatch(each -> each.goal == Goal.STOPPED);
     }
 
-    private boolean holds(Remark step, Set<TranslatedResource> hierarchy) {
+    private boolean holds(Step step, Set<TranslatedResource> hierarchy) {
         return holdingAll.contains(step) || !Collections.disjoint(holding.getOrDefault(step, Set.of()), hierarchy);
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param held the hierarchies that {@code commands} do not start
  */
 public record Translation(
-        List<String> commands, List<Remark> remarks, List<Remark> steps, List<String> incomplete, List<Held> held) {
+        List<String> commands, List<Remark> remarks, List<Step> steps, List<String> incomplete, List<Held> held) {
     /**
      * A hierarchy that lacks something that it needs.
      *

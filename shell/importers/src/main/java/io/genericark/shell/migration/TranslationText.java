@@ -59,8 +59,9 @@ public final class TranslationText {
     }
 
     private void remarks(Translation translation) {
+        var steps = translation.steps().stream().map(Step::asRemark).collect(Collectors.toSet());
         var others = translation.remarks().stream()
-                .filter(remark -> !translation.steps().contains(remark))
+                .filter(remark -> !steps.contains(remark))
                 .toList();
         if (!others.isEmpty()) {
             paragraph("Not translated, or not exactly, by line of the imported file:");

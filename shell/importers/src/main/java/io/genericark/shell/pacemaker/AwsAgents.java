@@ -2,6 +2,7 @@ package io.genericark.shell.pacemaker;
 
 import static io.genericark.shell.migration.TranslatedResource.BLANK;
 
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.TranslatedResource;
 import java.util.List;
 import java.util.Optional;
@@ -17,12 +18,12 @@ final class AwsAgents {
 
     private final Cib cib;
     private final XmlElement primitive;
-    private final AgentParameters given;
+    private final Attributes given;
 
     AwsAgents(Cib cib, XmlElement primitive) {
         this.cib = cib;
         this.primitive = primitive;
-        given = new AgentParameters(cib, primitive);
+        given = cib.parameters(primitive);
     }
 
     /** The resources in the order of starting; none for any other agent. */
@@ -71,7 +72,7 @@ final class AwsAgents {
     private boolean isAddedByAnother(String ip) {
         return cib.primitives()
                 .anyMatch(other -> cib.agent(other).get("type").startsWith("IPaddr")
-                        && ip.equals(cib.parameters(other).get("ip")));
+                        && ip.equals(cib.parameters(other).peek().get("ip")));
     }
 
     private TranslatedResource privateIp() {
@@ -94,9 +95,9 @@ final class AwsAgents {
         given.get("ip").filter(ip -> !ip.equals("local")).ifPresent(ip -> resource.parameters.put("address", ip));
         given.get("ttl")
                 .filter(ttl -> !ttl.equals(DEFAULT_TTL))
-                .ifPresent(ttl -> cib.draft.step(
+                .ifPresent(ttl -> cib.draft.step(Step.setup(
                         primitive.line(),
-                        "Set ROUTE53_TTL=" + ttl + " for " + resource.tag + " on each node: docs/kits/route53.md"));
+                        "Set ROUTE53_TTL=" + ttl + " for " + resource.tag + " on each node: docs/kits/route53.md")));
         return resource;
     }
 
@@ -104,16 +105,14 @@ final class AwsAgents {
         given.get("region")
                 .filter(_ -> !resource.kit.equals("route53")) // it is global
                 .ifPresent(region -> resource.parameters.put("region", region));
-        given.unused()
-                .filter(name -> !CLIENT_SETTINGS.contains(name))
-                .forEach(name -> cib.remark(primitive, "parameter " + name + " of " + resource.tag));
+        given.ignore(CLIENT_SETTINGS);
         if (resource.parameters.containsValue(BLANK)) {
             cib.draft.leaveIncomplete(resource, "Add the missing parameters of " + resource.tag);
         }
         var first = cib.draft.resources().stream()
                 .filter(each -> each.kit.equals(resource.kit))
                 .findFirst();
-        cib.draft.step(first.orElse(resource).line, permissions(resource.kit));
+        cib.draft.step(Step.setup(first.orElse(resource).line, permissions(resource.kit)));
     }
 
     static String permissions(String kit) {

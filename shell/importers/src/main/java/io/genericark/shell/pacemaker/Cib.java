@@ -1,15 +1,18 @@
 package io.genericark.shell.pacemaker;
 
 import io.genericark.shell.migration.Draft;
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.UnreadableConfigurationException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The configuration in a CIB, and its translation so far. For one thread. */
@@ -17,9 +20,10 @@ final class Cib {
     static final String META = "meta_attributes";
     static final String PARAMETERS = "instance_attributes";
     static final String OPTIONS = "cluster_property_set";
+    static final String UTILIZATION = "utilization";
 
-    /** A name with a value, its line, and the id of the element that it belongs to. */
-    record Pair(String name, String value, int line, String owner) {}
+    /** A pair whose condition is unknown. {@code resource} is the id of the resource that it would apply to; empty for the cluster. */
+    record Undecided(Attributes.Pair pair, String resource) {}
 
     /** A cluster option of Pacemaker 1, and the default that has replaced it. */
     private record FormerOption(String name, String section, String replacement) {}
@@ -31,13 +35,17 @@ final class Cib {
             new FormerOption("default-action-timeout", "op_defaults", "timeout"));
 
     final Draft draft;
-
-    private final XmlElement configuration;
+    final Rules rules;
+    final XmlElement configuration;
+    final Attributes options;
+    final Set<Undecided> undecided = new LinkedHashSet<>();
     private final Map<String, XmlElement> byId = new HashMap<>();
+    private final Map<XmlElement, XmlElement> parents = new HashMap<>();
 
-    Cib(XmlElement root) throws UnreadableConfigurationException {
+    /** @param now decides which rules have expired */
+    Cib(XmlElement root, Instant now) throws UnreadableConfigurationException {
         configuration = root.name().equals("configuration")
-                ? root
+                ? root.read()
                 : Optional.of(root)
                         .filter(cib -> cib.name().equals("cib"))
                         .flatMap(cib -> cib.first("configuration"))
@@ -49,13 +57,17 @@ final class Cib {
                 .filter(each -> !each.id().isEmpty()
                         && !List.of("resource_ref", "obj_ref", "node").contains(each.name()))
                 .forEach(each -> byId.put(each.id(), each));
+        section("resources").stream()
+                .flatMap(XmlElement::descendants)
+                .forEach(parent -> parent.children().forEach(child -> parents.put(child, parent)));
         draft = new Draft(Stream.concat(section("resources").stream(), primitives())
                 .map(XmlElement::id)
                 .toList());
-    }
-
-    List<XmlElement> sections() {
-        return configuration.children();
+        rules = new Rules(this::resolved, new DateExpressions(now));
+        options = attributes(
+                OPTIONS,
+                Rules.Subject.CLUSTER,
+                configuration.first("crm_config").stream().toList());
     }
 
     /** The elements of a section; none if it is missing. */
@@ -63,35 +75,16 @@ final class Cib {
         return configuration.first(name).map(XmlElement::children).orElse(List.of());
     }
 
-    /** The unconditional names and values of a section that consists of sets of this kind. */
-    Map<String, Pair> section(String name, String kind) {
-        return configuration.first(name).map(section -> pairs(section, kind)).orElse(Map.of());
-    }
-
-    Optional<Pair> option(String name) {
-        return Optional.ofNullable(section("crm_config", OPTIONS).get(name));
-    }
-
-    /** The unconditional values of {@code rsc_defaults} or {@code op_defaults}. */
-    Map<String, Pair> defaults(String section) {
-        var defaults = new LinkedHashMap<>(section(section, META));
-        for (var former : FORMER_OPTIONS) {
-            var name = former.replacement();
-            option(former.name())
-                    .filter(_ -> former.section().equals(section))
-                    .ifPresent(option -> defaults.putIfAbsent(name, new Pair(name, option.value(), option.line(), "")));
-        }
-        return defaults;
-    }
-
-    /** Whether {@link #defaults} reads this cluster option. */
-    static boolean isDefault(String option) {
-        return FORMER_OPTIONS.stream().anyMatch(former -> former.name().equals(option));
-    }
-
     Optional<XmlElement> find(String id) {
         return Optional.ofNullable(byId.get(id));
     }
+
+    /** The element that this one stands for: the configuration can be reused by {@code id-ref}. */
+    XmlElement resolved(XmlElement element) {
+        return byId.containsKey(element.peek(ID_REF)) ? byId.getOrDefault(element.get(ID_REF), element) : element;
+    }
+
+    // ---- resources ------------------------------------------------------------------------------------------------
 
     /** All of them, also those in groups and clones. */
     Stream<XmlElement> primitives() {
@@ -107,18 +100,16 @@ final class Cib {
         return find(primitive.get("template")).orElse(primitive);
     }
 
+    /** Such as {@code ocf:heartbeat:IPaddr2} or {@code systemd:nginx}. */
+    String agentName(XmlElement primitive) {
+        var agent = agent(primitive);
+        var provider = agent.get("provider");
+        return agent.get("class") + ":" + (agent.get("class").equals("ocf") ? provider + ":" : "") + agent.get("type");
+    }
+
     /** A primitive, and then its template if it has one. The first value wins. */
     List<XmlElement> withTemplate(XmlElement primitive) {
         return Stream.of(primitive, agent(primitive)).distinct().toList();
-    }
-
-    /** The unconditional parameters of a primitive, with those of its template. */
-    Map<String, String> parameters(XmlElement primitive) {
-        var values = new LinkedHashMap<String, String>();
-        for (var each : withTemplate(primitive)) {
-            pairs(each, PARAMETERS).forEach((name, pair) -> values.putIfAbsent(name, pair.value()));
-        }
-        return values;
     }
 
     /** The resources that a name in a constraint stands for: a tag or a template can stand for several. */
@@ -146,17 +137,59 @@ final class Cib {
                 .toList();
     }
 
-    void remark(XmlElement about, String text) {
-        remark(about.line(), text);
+    // ---- name-value pairs -----------------------------------------------------------------------------------------
+
+    Rules.Subject subject(XmlElement resource) {
+        return new Rules.Subject(resource.id(), agent(resource), null, "", 0);
     }
 
-    void remark(int line, String text) {
-        draft.remark(line, text);
+    /** Those of the resource and its template, then those of its group or clone, and then the defaults. */
+    Attributes meta(XmlElement resource) {
+        var own = attributes(META, subject(resource), withTemplate(resource));
+        var parent = parents.get(resource);
+        return (parent == null ? own : own.then(meta(parent))).then(defaults("rsc_defaults", subject(resource)));
     }
 
-    /** The element that this one stands for: the configuration can be reused by {@code id-ref}. */
-    XmlElement resolved(XmlElement element) {
-        return find(element.get(ID_REF)).orElse(element);
+    /** Those of the primitive and its template, and then those of its group or clone. */
+    Attributes parameters(XmlElement primitive) {
+        return parameters(primitive, subject(primitive));
+    }
+
+    Attributes parameters(XmlElement primitive, Rules.Subject subject) {
+        var owners = new ArrayList<>(withTemplate(primitive));
+        for (var parent = parents.get(primitive); parent != null; parent = parents.get(parent)) {
+            owners.add(parent);
+        }
+        return attributes(PARAMETERS, subject, owners);
+    }
+
+    /** Those of {@code rsc_defaults} or {@code op_defaults}. */
+    Attributes defaults(String section, Rules.Subject subject) {
+        var former = new ArrayList<Attributes.Entry>();
+        for (var option : FORMER_OPTIONS) {
+            options.find(option.name())
+                    .filter(_ -> option.section().equals(section))
+                    .map(pair ->
+                            new Attributes.Pair(option.replacement(), pair.value(), pair.element(), META, pair.owner()))
+                    .ifPresent(pair -> former.add(new Attributes.Entry(pair, Truth.YES)));
+        }
+        var current =
+                attributes(META, subject, configuration.first(section).stream().toList());
+        return current.then(new Attributes(former, current.undecided()));
+    }
+
+    /** The pairs in all sets of this kind that these elements have. */
+    Attributes attributes(String kind, Rules.Subject subject, List<XmlElement> owners) {
+        var entries = new ArrayList<Attributes.Entry>();
+        for (var owner : owners) {
+            for (var set : sets(owner, kind)) {
+                var applies = set.first("rule")
+                        .map(rule -> rules.evaluate(rule, subject))
+                        .orElse(Truth.YES);
+                pairs(set, owner).forEach(pair -> entries.add(new Attributes.Entry(pair, applies)));
+            }
+        }
+        return new Attributes(entries, pair -> undecided.add(new Undecided(pair, subject.resource())));
     }
 
     /** The sets of this kind, the strongest one first. */
@@ -165,40 +198,19 @@ final class Cib {
                 .map(this::resolved)
                 .sorted(Comparator.<XmlElement, Boolean>comparing(
                                 set -> !set.id().equals("cib-bootstrap-options"))
-                        .thenComparingLong(set -> -Score.of(set.get("score"))))
+                        .thenComparingLong(set -> -Score.of(set.peek("score"))))
                 .toList();
     }
 
-    /** The unconditional names and values in all sets of this kind. */
-    Map<String, Pair> pairs(XmlElement parent, String kind) {
-        return pairs(parent, kind, _ -> false);
-    }
-
-    /** The names and values in the sets of this kind that have no rule, or a rule that applies. */
-    Map<String, Pair> pairs(XmlElement parent, String kind, Predicate<XmlElement> applies) {
-        var pairs = new LinkedHashMap<String, Pair>();
-        for (var set : sets(parent, kind)) {
-            if (set.first("rule").map(applies::test).orElse(true)) {
-                pairsOfSet(set, parent).forEach(pair -> pairs.putIfAbsent(pair.name(), pair));
-            }
-        }
-        return pairs;
-    }
-
-    /** A reference may give the value another name. */
-    Stream<Pair> pairsOfSet(XmlElement set, XmlElement parent) {
-        return set.all("nvpair").map(element -> {
-            var resolved = resolved(element);
-            var name = element.get("name").isEmpty() ? resolved.get("name") : element.get("name");
-            return new Pair(name, resolved.get("value"), element.line(), parent.id());
-        });
-    }
-
-    /** The sets of this kind that only count under a condition. */
-    List<XmlElement> conditional(XmlElement parent, String kind) {
-        return sets(parent, kind).stream()
-                .filter(set -> set.first("rule").isPresent())
-                .toList();
+    /** Reads none of them. A reference may give the value another name. */
+    Stream<Attributes.Pair> pairs(XmlElement set, XmlElement owner) {
+        return set.children().stream()
+                .filter(each -> each.name().equals("nvpair"))
+                .map(element -> {
+                    var resolved = resolved(element);
+                    var name = element.get("name", resolved.get("name"));
+                    return new Attributes.Pair(name, resolved.get("value"), element, set.name(), owner);
+                });
     }
 
     static boolean isTrue(String value) {
@@ -208,5 +220,26 @@ final class Cib {
     /** For attributes that are true by default. */
     static boolean isFalse(String value) {
         return !value.isEmpty() && !isTrue(value);
+    }
+
+    // ---- remarks --------------------------------------------------------------------------------------------------
+
+    void remark(XmlElement about, String text) {
+        remark(about.line(), text);
+    }
+
+    void remark(int line, String text) {
+        draft.remark(line, text);
+    }
+
+    /** Notes that an element is left out as a whole. */
+    void leaveOut(XmlElement element, String text) {
+        remark(element, text);
+        element.cover();
+    }
+
+    void leaveOut(XmlElement element, Step step) {
+        draft.step(step);
+        element.cover();
     }
 }

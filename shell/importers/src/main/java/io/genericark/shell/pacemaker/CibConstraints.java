@@ -1,5 +1,7 @@
 package io.genericark.shell.pacemaker;
 
+import static io.genericark.shell.pacemaker.ConstraintPairs.Order.isStart;
+
 import io.genericark.shell.migration.Dependencies;
 import io.genericark.shell.migration.TranslatedResource;
 import io.genericark.shell.migration.TranslatedResource.Goal;
@@ -24,22 +26,24 @@ final class CibConstraints {
 
     private final Cib cib;
     private final CibResources resources;
+    private final NodeServices services;
     private final Dependencies dependencies;
 
-    CibConstraints(Cib cib, CibResources resources) {
+    CibConstraints(Cib cib, CibResources resources, NodeServices services) {
+        this.services = services;
         this.cib = cib;
         this.resources = resources;
         dependencies = cib.draft.dependencies;
     }
 
-    void translate() {
+    void translate(ConstraintPairs pairs) {
         for (var members : resources.all()) {
             for (var i = 1; i < members.size(); i++) {
                 dependencies.add(members.get(i), members.get(i - 1));
                 placedWith.add(members.get(i), members.get(i - 1));
             }
         }
-        var pairs = new ConstraintPairs(cib);
+
         var colocations = pairs.colocations.stream().filter(this::isUsable).toList();
         var together = colocations.stream().filter(this::isTogether).toList();
         together.forEach(each -> placedWith.add(first(each.dependent()), last(each.primary())));
@@ -49,9 +53,8 @@ final class CibConstraints {
         stopWithPrimaries();
         colocations.stream().filter(each -> !isTogether(each)).forEach(this::prefer);
         cib.section("constraints").stream()
-                .filter(each ->
-                        !List.of("rsc_order", "rsc_colocation", "rsc_location").contains(each.name()))
-                .forEach(this::unsupported);
+                .filter(each -> each.name().equals("rsc_ticket"))
+                .forEach(this::ticket);
     }
 
     // ---- colocations ----------------------------------------------------------------------------------------------
@@ -63,10 +66,16 @@ final class CibConstraints {
             return false;
         }
         String problem;
-        if (resources.members(colocation.primary()).isEmpty()) {
-            problem = colocation.primary() + " was not translated";
-        } else if (!List.of("", "#uname").contains(source.get("node-attribute"))) {
+        if (!List.of("", "#uname").contains(source.get("node-attribute"))) {
             problem = "it compares the attribute " + source.get("node-attribute");
+        } else if (services.has(colocation.primary()) && colocation.score() > 0) {
+            services.confine(colocation.primary(), resources.members(colocation.dependent()));
+            if (colocation.score() < Score.INFINITY) {
+                cib.remark(source, name(source) + " is now mandatory");
+            }
+            return false;
+        } else if (resources.members(colocation.primary()).isEmpty()) {
+            problem = colocation.primary() + " was not translated";
         } else if (!isOwner(colocation, colocation.dependent(), colocation.dependentRole())
                 || !isOwner(colocation, colocation.primary(), colocation.primaryRole())) {
             problem = "it is about instances that are not promoted";
@@ -172,7 +181,10 @@ final class CibConstraints {
             return;
         }
         String problem;
-        if (resources.members(first).isEmpty()) {
+        if (services.has(first)) {
+            services.require(first, resources.members(then));
+            return;
+        } else if (resources.members(first).isEmpty()) {
             problem = first + " was not translated";
         } else if (!placedWith.hierarchy(first(then)).contains(last(first))) {
             problem = first + " may run on another node, and a dependency would put both on one";
@@ -194,14 +206,11 @@ final class CibConstraints {
         }
     }
 
-    private static boolean isStart(String action) {
-        return action.equalsIgnoreCase("start") || action.equalsIgnoreCase("promote");
-    }
-
     // ---- all kinds ------------------------------------------------------------------------------------------------
 
-    /** Such as a ticket, which lets only one of several clusters run a resource. */
-    private void unsupported(XmlElement constraint) {
+    /** A ticket lets only one of several clusters run a resource. */
+    private void ticket(XmlElement constraint) {
+        constraint.cover();
         var ids = Stream.concat(
                         cib.referredTo(constraint.get("rsc")).stream(),
                         constraint.all("resource_set").flatMap(set -> cib.members(cib.resolved(set)).stream()))
@@ -214,7 +223,7 @@ final class CibConstraints {
     }
 
     private boolean isTranslated(XmlElement constraint, String id) {
-        if (resources.members(id).isEmpty() && !resources.isFenceDevice(id)) {
+        if (resources.members(id).isEmpty() && !services.has(id)) {
             cib.remark(constraint, name(constraint) + ", because " + id + " was not translated");
         }
         return !resources.members(id).isEmpty();

@@ -1,55 +1,63 @@
 package io.genericark.shell.pacemaker;
 
 import static io.genericark.shell.migration.TranslatedResource.BLANK;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.genericark.shell.migration.Step;
 import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Translates fence devices. Pacemaker takes a service over only after fencing, which is the mode {@code before}. If it fences and the result
- * does not, nothing is started. A device's credentials are never written.
+ * does not, nothing is started. A device's passwords are never written.
  */
 record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
-    private static final String EC2 = "ec2-fencing";
     private static final String VCENTER_SECRET = "vcenter";
     private static final String INSTANCE_ID = "i-[0-9a-f]+";
 
-    private record Device(XmlElement element, String type, AgentParameters parameters) {
-        Optional<String> get(String... names) {
-            return parameters.get(names);
-        }
-    }
-
-    /** How a node is fenced: by which device, and by what name the device knows it. */
-    private record Target(Device device, String plug) {}
-
+    /** Call it when all dependencies are known. */
     void translate() {
         var all = resources.fenceDevices().stream()
-                .map(each -> new Device(each, cib.agent(each).get("type"), new AgentParameters(cib, each)))
+                .map(each ->
+                        new FenceDevice(each, cib.agentName(each).replaceFirst("^stonith:", ""), cib.parameters(each)))
                 .toList();
-        var ec2 = ofTypes(all, Set.of("fence_aws", "external/ec2", "fence_ec2"));
-        var vmware = ofTypes(all, Set.of("fence_vmware_rest"));
+        var levels = new FencingLevels(cib, nodes, all);
+        var choice = levels.choose();
+        var watchdog = option("watchdog-timeout")
+                .filter(pair -> !pair.value().matches("0+\\D*"))
+                .map(Attributes.Pair::line);
+        option("action");
         if (option("enabled").filter(pair -> Cib.isFalse(pair.value())).isPresent()) {
-            all.forEach(device -> remark(device, "Pacemaker's fencing is switched off"));
-        } else if (!ec2.isEmpty()) {
-            ec2(ec2);
-            remarkOnOthers(all, ec2);
-        } else if (!vmware.isEmpty()) {
-            vmware(vmware);
-            remarkOnOthers(all, vmware);
-        } else if (!all.isEmpty()) {
-            holdAll(line(all), all.stream().map(Device::type).distinct().collect(Collectors.joining(" and ")));
-        } else {
-            option("watchdog-timeout")
-                    .filter(pair -> !pair.value().matches("0+\\D*"))
-                    .ifPresent(pair -> holdAll(pair.line(), "SBD"));
+            all.forEach(device -> leaveOut(device, "Pacemaker's fencing is switched off"));
+            levels.remarkOnLevels(Map.of());
+            return;
+        }
+
+        var sbd = all.stream().filter(FenceDevice::isWatchdog).toList();
+        sbd.forEach(device -> leaveOut(device, "a node's guard uses the watchdog here"));
+        var sbdLine =
+                sbd.stream().map(device -> device.element().line()).findFirst().or(() -> watchdog);
+        sbdLine.ifPresent(
+                line -> cib.draft.holdAll(
+                        Step.setup(
+                                line,
+                                "Replace SBD: disable it, and set ark.guard.watchdog = /dev/watchdog in ark.conf on each node: docs/guides/migrate.md#fence-devices")));
+        var others = all.stream().filter(device -> !device.isWatchdog()).toList();
+        levels.remarkOnLevels(choice.map(FencingLevels.Choice::targets).orElse(Map.of()));
+        if (choice.isPresent()) {
+            translate(choice.get(), others);
+        } else if (!others.isEmpty()) {
+            others.forEach(device -> leaveOut(device, "no kit can confirm with it that a machine is off"));
+            holdAll(
+                    line(others),
+                    others.stream().map(FenceDevice::type).distinct().collect(Collectors.joining(" and ")));
+        } else if (sbdLine.isEmpty()) {
             // devices are often disabled just before the old cluster is stopped
             cib.primitives()
                     .filter(each -> resources.isFenceDevice(each.id()))
@@ -63,15 +71,110 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
         cib.draft.holdAll(line, "Set up fencing in place of " + agents + ": docs/guides/fencing.md");
     }
 
-    private void remarkOnOthers(List<Device> all, List<Device> used) {
+    private void translate(FencingLevels.Choice choice, List<FenceDevice> all) {
+        var targets = choice.targets();
+        var used = all.stream()
+                .filter(device -> targets.isEmpty()
+                        ? device.kit().equals(Optional.of(choice.kit()))
+                        : targets.values().stream()
+                                .anyMatch(target -> target.device().equals(device)))
+                .toList();
         all.stream()
                 .filter(device -> !used.contains(device))
-                .forEach(device -> remark(device, "a cluster has one fencing kit"));
+                .forEach(device -> leaveOut(device, "a cluster has one fencing kit, and each node one device"));
+        var command = new WrittenCommand("cluster", "set", "fencing", choice.kit()).option("--mode", "before");
+        var isReady = switch (choice.kit()) {
+            case FenceDevice.EC2 -> ec2(command, used, targets);
+            case FenceDevice.VSPHERE -> vmware(command, used, targets);
+            default -> standard(command, used, targets);
+        };
+        if (isReady) {
+            cib.draft.set(command, List.of());
+        } else {
+            cib.draft.propose(command);
+        }
+
+        for (var hierarchy : cib.draft.hierarchies()) {
+            if (hierarchy.stream().noneMatch(resources::blocksAfterFailedStop)) {
+                var first = hierarchy.iterator().next();
+                var policy = new WrittenCommand("resource", "set", first.tag).option("--policy", "failed-stop=fence");
+                if (isReady) {
+                    cib.draft.set(policy, List.of(first));
+                } else {
+                    cib.draft.propose(policy);
+                }
+            }
+        }
     }
 
-    private void ec2(List<Device> devices) {
-        var command = command(EC2);
-        var targets = targets(devices);
+    // ---- the kits: each completes the command, and says whether it can be applied at once --------------------------
+
+    private boolean standard(
+            WrittenCommand command, List<FenceDevice> devices, Map<String, FencingLevels.Target> targets) {
+        var secrets = new LinkedHashMap<String, String>();
+        var byNode = new LinkedHashMap<String, Map<String, String>>();
+        targets.forEach((node, target) -> {
+            var arguments = target.device().arguments(node, target.plug());
+            var id = target.device().element().id();
+            arguments.replaceAll((name, value) -> FenceDevice.isSecret(name, value)
+                    ? "secret:"
+                            + secrets.computeIfAbsent(
+                                    value.equals("lrm://") ? id + name : value, _ -> secret(target.device(), name))
+                    : value);
+            byNode.put(node, arguments);
+        });
+        var common = new LinkedHashMap<>(byNode.values().stream().findFirst().orElse(Map.of()));
+        var missing = nodes.names().stream()
+                .filter(node -> !targets.containsKey(node))
+                .toList();
+        common.entrySet()
+                .removeIf(entry -> !missing.isEmpty()
+                        || !byNode.values().stream()
+                                .allMatch(own -> own.entrySet().contains(entry)));
+        write(command, "", common);
+        byNode.values().forEach(own -> own.keySet().removeAll(common.keySet()));
+        byNode.forEach((node, own) -> write(command, node + "/", own));
+        missing.forEach(node -> command.next().word(node + "/" + BLANK));
+        if (devices.stream().allMatch(this::reboots)) {
+            command.next().word("start-again=true");
+        }
+        devices.stream()
+                .flatMap(device -> device
+                        .get("pcmk_off_timeout", "pcmk_reboot_timeout", "stonith-timeout")
+                        .or(() -> option("timeout").map(Attributes.Pair::value))
+                        .stream())
+                .flatMapToLong(text -> Interval.millis(text).stream())
+                .max()
+                .ifPresent(millis -> command.next().word("timeout=" + Interval.text(millis)));
+
+        var line = line(devices);
+        var agent = devices.getFirst().kit().orElseThrow().replace(':', '_');
+        cib.draft.step(Step.setup(
+                line, "Keep the fence agent " + agent + " installed on each node, with the files that it reads"));
+        if (!missing.isEmpty() || targets.isEmpty()) {
+            cib.draft.holdAll(line, "Add the fence device of each node to cluster set fencing: docs/guides/fencing.md");
+        }
+        return secrets.isEmpty() && missing.isEmpty() && !targets.isEmpty();
+    }
+
+    private String secret(FenceDevice device, String parameter) {
+        var id = device.element().id();
+        var name = cib.draft.nameSecret(id);
+        cib.draft.holdAll(Step.setup(
+                device.element().line(),
+                "Put the " + parameter + " of the fence device " + id + " into /etc/ark/secrets/" + name
+                        + " on each node"));
+        return name;
+    }
+
+    private static void write(WrittenCommand command, String prefix, Map<String, String> arguments) {
+        if (!arguments.isEmpty()) {
+            command.next();
+            arguments.forEach((name, value) -> command.word(prefix + name + "=" + value));
+        }
+    }
+
+    private boolean ec2(WrittenCommand command, List<FenceDevice> devices, Map<String, FencingLevels.Target> targets) {
         var isComplete = !nodes.names().isEmpty();
         for (var node : nodes.names()) {
             var target = targets.get(node);
@@ -89,22 +192,21 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 .anyMatch(device -> Cib.isFalse(device.get("skip_os_shutdown").orElse("")))) {
             command.next().word("skip-os-shutdown=false");
         }
-        cib.draft.step(line(devices), AwsAgents.permissions(EC2));
-        if (isComplete) {
-            cib.draft.set(command, List.of());
-        } else {
-            cib.draft.propose(command);
+        cib.draft.step(Step.setup(line(devices), AwsAgents.permissions(FenceDevice.EC2)));
+        if (!isComplete) {
             cib.draft.holdAll(line(devices), "Add the id of each node's EC2 instance to cluster set fencing");
         }
+        return isComplete;
     }
 
-    private void vmware(List<Device> devices) {
+    private boolean vmware(
+            WrittenCommand command, List<FenceDevice> devices, Map<String, FencingLevels.Target> targets) {
         var first = devices.getFirst();
         var secrets = new ArrayList<>(List.of(cib.draft.nameSecret(VCENTER_SECRET)));
-        var command = command("vsphere").next();
+        command.next();
         login(first, devices).forEach(command::word);
         command.word("password=secret:" + secrets.getFirst());
-        var targets = targets(devices);
+        devices.forEach(device -> device.parameters().ignore(Set.of("password", "passwd")));
         for (var node : nodes.names()) {
             var target = targets.get(node);
             command.next().word(node + "/vm=" + (target == null ? BLANK : target.plug()));
@@ -114,19 +216,23 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 command.word(node + "/password=secret:" + secrets.getLast());
             }
         }
-        cib.draft.propose(command);
         var files = secrets.stream().map(name -> "/etc/ark/secrets/" + name).collect(Collectors.joining(" and "));
-        cib.draft.holdAll(
+        cib.draft.holdAll(Step.setup(
                 line(devices),
                 "Put vCenter's password into " + files + " on each node, and let the nodes trust its certificate:"
-                        + " docs/guides/vmware.md");
-        if (reboots(first)) {
-            remark(first, "a fenced machine now stays off until you start it");
+                        + " docs/guides/vmware.md"));
+        if (!targets.keySet().equals(nodes.names())) {
+            cib.draft.holdAll(
+                    line(devices), "Add the fence device of each node to cluster set fencing: docs/guides/fencing.md");
         }
+        if (reboots(first)) {
+            cib.remark(first.element(), about(first, "a fenced machine now stays off until you start it"));
+        }
+        return false;
     }
 
     /** The parameters that reach a device's vCenter. If one device names a port, all do, so that none inherits another's. */
-    private static List<String> login(Device device, List<Device> all) {
+    private static List<String> login(FenceDevice device, List<FenceDevice> all) {
         var login = new ArrayList<>(List.of(
                 "vcenter=" + device.get("ip", "ipaddr").orElse(BLANK),
                 "user=" + device.get("username", "login").orElse(BLANK)));
@@ -136,63 +242,27 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
         return login;
     }
 
-    private static WrittenCommand command(String kit) {
-        return new WrittenCommand("cluster", "set", "fencing", kit).option("--mode", "before");
-    }
-
-    /** A device that names no nodes is asked for each of them by name. */
-    private Map<String, Target> targets(List<Device> devices) {
-        var targets = new HashMap<String, Target>();
-        for (var device : devices) {
-            var plug = device.get("plug", "port");
-            var map = words(device.get("pcmk_host_map"), "(?<!\\\\)[;\\s]+");
-            var list = words(device.get("pcmk_host_list"), "[,;\\s]+");
-            for (var entry : map) {
-                var parts = entry.split("[:=]", 2);
-                if (parts.length == 2) {
-                    var target = new Target(device, parts[1].replace("\\", ""));
-                    nodes.named(parts[0]).ifPresent(node -> targets.putIfAbsent(node, target));
-                }
-            }
-            // one plug cannot be the machine of several nodes
-            var listed = list.isEmpty() && map.isEmpty()
-                    ? nodes.names().stream().map(nodes::uname).toList()
-                    : list;
-            if (plug.isEmpty() || listed.size() == 1) {
-                listed.stream()
-                        .flatMap(name -> nodes.named(name).stream())
-                        .forEach(node -> targets.putIfAbsent(node, new Target(device, plug.orElse(nodes.uname(node)))));
-            }
-        }
-        return targets;
-    }
-
-    private static List<String> words(Optional<String> text, String separator) {
-        return text.stream()
-                .flatMap(each -> Stream.of(each.split(separator, -1)))
-                .filter(word -> !word.isEmpty())
-                .toList();
-    }
-
-    private boolean reboots(Device device) {
-        return option("action").map(Cib.Pair::value).orElse("reboot").equals("reboot")
-                && device.get("pcmk_reboot_action", "action").orElse("reboot").equals("reboot");
+    private boolean reboots(FenceDevice device) {
+        var own = device.get("pcmk_reboot_action", "action").orElse("reboot");
+        return own.equals("reboot")
+                && option("action").map(Attributes.Pair::value).orElse("reboot").equals("reboot");
     }
 
     /** Pacemaker 3.0.2 has renamed these options. */
-    private Optional<Cib.Pair> option(String name) {
-        return cib.option("fencing-" + name).or(() -> cib.option("stonith-" + name));
+    private Optional<Attributes.Pair> option(String name) {
+        var former = cib.options.find("stonith-" + name);
+        return cib.options.find("fencing-" + name).or(() -> former);
     }
 
-    private static List<Device> ofTypes(List<Device> devices, Set<String> types) {
-        return devices.stream().filter(device -> types.contains(device.type())).toList();
-    }
-
-    private static int line(List<Device> devices) {
+    private static int line(List<FenceDevice> devices) {
         return devices.getFirst().element().line();
     }
 
-    private void remark(Device device, String why) {
-        cib.remark(device.element(), "fence device " + device.element().id() + ": " + why);
+    private void leaveOut(FenceDevice device, String why) {
+        cib.leaveOut(device.element(), about(device, why));
+    }
+
+    private static String about(FenceDevice device, String text) {
+        return "fence device " + device.element().id() + ": " + text;
     }
 }

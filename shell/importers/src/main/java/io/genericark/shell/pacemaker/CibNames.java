@@ -38,7 +38,9 @@ final class CibNames {
         groups.values().forEach(this::coverLowerGroups);
         groups.values().forEach(this::coverDependents);
         groups.values().forEach(group -> draft.remarkOnService(group.name()));
-        for (var tag : cib.section("tags")) {
+        for (var tag : cib.configuration.first("tags").stream()
+                .flatMap(tags -> tags.all("tag"))
+                .toList()) {
             var tagged = cib.referredTo(tag.id()).stream().map(this::name).collect(Collectors.joining(", "));
             cib.remark(
                     tag,

@@ -2,6 +2,8 @@ package io.genericark.shell.pacemaker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The orders and colocations of a CIB, each between two resources: sets, tags and templates are expanded as Pacemaker expands them. */
 final class ConstraintPairs {
@@ -13,7 +15,19 @@ final class ConstraintPairs {
             String then,
             String thenAction,
             boolean isMandatory,
-            boolean isSymmetrical) {}
+            boolean isSymmetrical) {
+        static boolean isStart(String action) {
+            return action.equalsIgnoreCase("start") || action.equalsIgnoreCase("promote");
+        }
+
+        /** The resource that one of these waits for before it starts. A symmetrical order also holds in reverse. */
+        Optional<String> awaitedBy(List<String> ids) {
+            if (isStart(thenAction) && ids.contains(then)) {
+                return Optional.of(first);
+            }
+            return isSymmetrical && !isStart(firstAction) && ids.contains(first) ? Optional.of(then) : Optional.empty();
+        }
+    }
 
     /** {@code dependent} is placed relative to {@code primary}. */
     record Colocation(
@@ -29,9 +43,9 @@ final class ConstraintPairs {
         for (var constraint : cib.section("constraints")) {
             var sets = constraint.all("resource_set").map(cib::resolved).toList();
             if (constraint.name().equals("rsc_order")) {
-                orders(constraint, sets);
+                orders(constraint.read(), sets);
             } else if (constraint.name().equals("rsc_colocation")) {
-                colocations(constraint, sets);
+                colocations(constraint.read(), sets);
             }
         }
     }
@@ -70,8 +84,8 @@ final class ConstraintPairs {
             List<String> thens,
             String thenAction) {
         var kind = scope.get("kind", source.get("kind"));
-        var isMandatory =
-                kind.isEmpty() ? Score.of(source.get("score", "INFINITY")) != 0 : kind.equalsIgnoreCase("Mandatory");
+        var score = Score.of(source.get("score", "INFINITY"));
+        var isMandatory = kind.isEmpty() ? score != 0 : kind.equalsIgnoreCase("Mandatory");
         var isSymmetrical = !Cib.isFalse(scope.get("symmetrical", source.get("symmetrical")));
         for (var first : firsts) {
             for (var then : thens) {
@@ -83,6 +97,8 @@ final class ConstraintPairs {
     /** A member of a set depends on the member before it, but a set depends on the set after it. */
     private void colocations(XmlElement source, List<XmlElement> sets) {
         var score = Score.of(source.get("score"));
+        Stream.of("node-attribute", "influence").forEach(source::get); // they count for each pair that is translated
+        sets.forEach(set -> set.get("role"));
         if (sets.isEmpty()) {
             colocate(
                     source,

@@ -18,23 +18,25 @@ record DateExpressions(Instant now) {
             .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)
             .toFormatter(Locale.ROOT);
 
-    /** Whether it is false from now on. */
-    boolean hasExpired(XmlElement expression) {
-        return is(expression, "lt") && hasPassed(expression.get("end"));
-    }
-
-    /** Whether it is true from now on. */
-    boolean hasBegunForGood(XmlElement expression) {
-        return is(expression, "gt")
-                && expression.get("end").isEmpty()
+    /** It is known only if it stays the same from now on. */
+    Truth evaluate(XmlElement expression) {
+        var start = expression.get("start");
+        var end = expression.get("end");
+        if (is(expression, "lt") && hasPassed(end)) {
+            return Truth.NO;
+        } else if (is(expression, "gt")
+                && end.isEmpty()
                 && expression.children().isEmpty()
-                && hasPassed(expression.get("start"));
+                && hasPassed(start)) {
+            return Truth.YES;
+        }
+        expression.cover(); // whoever depends on the result reports the rule
+        return Truth.UNKNOWN;
     }
 
     /** A range, which is the default, can stand for either comparison. */
     private static boolean is(XmlElement expression, String comparison) {
-        return expression.name().equals("date_expression")
-                && List.of(comparison, "in_range").contains(expression.get("operation", "in_range"));
+        return List.of(comparison, "in_range").contains(expression.get("operation", "in_range"));
     }
 
     /** False for a date that cannot be read. The old cluster's time zone is unknown, so a local time has to be over everywhere. */

@@ -2,10 +2,11 @@ package io.genericark.shell.pacemaker;
 
 import static io.genericark.shell.migration.TranslatedResource.BLANK;
 
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.TranslatedResource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Translates promotable clones. A clone never becomes a resource of its own agent: one instance on the nodes' own copies of the data would
@@ -14,64 +15,65 @@ import java.util.stream.Stream;
 record PromotableAgents(Cib cib) {
     static final String DRBD = "drbd";
 
+    private static final Set<String> DRBD_AGENTS = Set.of("ocf:linbit:drbd", "ocf:heartbeat:drbd");
     private static final String DRBD_GUIDE = "docs/guides/replicated-disk.md";
 
     /** The resource that stands for the promoted instance; empty if there is none, and a step says what to do. */
     Optional<TranslatedResource> translate(XmlElement clone) {
         var primitives = Cib.primitives(clone).toList();
-        var agent = primitives.size() == 1 && !hasSeveralPrimaries(clone) ? agent(primitives.getFirst()) : "";
+        if (hasSeveralPrimaries(clone)
+                && primitives.stream().map(cib::agentName).anyMatch(DRBD_AGENTS::contains)) {
+            cib.leaveOut(clone, Obstacles.clusterStorage(clone));
+            return Optional.empty();
+        }
+        var agent = primitives.size() == 1 && !hasSeveralPrimaries(clone) ? cib.agentName(primitives.getFirst()) : "";
         return switch (agent) {
-            case "ocf:linbit:drbd" -> Optional.of(drbd(primitives.getFirst()));
+            case String known when DRBD_AGENTS.contains(known) -> Optional.of(drbd(primitives.getFirst()));
             case "ocf:heartbeat:pgsql", "ocf:heartbeat:pgsqlms" -> Optional.of(postgresql(primitives.getFirst()));
             default -> {
                 var alternatives = primitives.stream()
-                        .map(primitive -> alternative(agent(primitive)))
+                        .map(primitive -> alternative(cib.agentName(primitive)))
                         .distinct()
                         .collect(Collectors.joining("; "));
-                cib.draft.step(
-                        clone.line(),
-                        "Replace the promotable clone " + clone.id() + ", because here only the owner runs an"
-                                + " instance: " + alternatives);
+                cib.leaveOut(
+                        clone,
+                        Step.review(
+                                clone.line(),
+                                "Replace the promotable clone " + clone.id()
+                                        + ", because here only the owner runs an instance: " + alternatives));
                 yield Optional.empty();
             }
         };
     }
 
     private boolean hasSeveralPrimaries(XmlElement clone) {
-        var meta = cib.pairs(clone, Cib.META);
-        return Stream.of("promoted-max", "master-max")
-                .flatMap(name -> Stream.ofNullable(meta.get(name)))
-                .anyMatch(most -> Score.of(most.value()) > 1);
-    }
-
-    private String agent(XmlElement primitive) {
-        var agent = cib.agent(primitive);
-        return agent.get("class") + ":" + agent.get("provider") + ":" + agent.get("type");
+        return Score.of(cib.meta(clone).get("promoted-max", "master-max").orElse("1")) > 1;
     }
 
     private TranslatedResource drbd(XmlElement primitive) {
-        var given = new AgentParameters(cib, primitive);
+        var given = cib.parameters(primitive);
         var resource = cib.draft.add(primitive.id(), DRBD, primitive.line());
         var name = given.get("drbd_resource").orElse(BLANK);
         resource.parameters.put("resource", name);
         // the kit refuses to promote without its handler
-        cib.draft.step(
+        cib.draft.step(Step.setup(
                 primitive.line(),
-                "Replace Pacemaker's handlers in the DRBD resource " + name + " by those of the kit, and bring it up at"
-                        + " boot: " + DRBD_GUIDE);
+                "Replace Pacemaker's handlers in the DRBD resource " + name
+                        + " by those of the kit, and bring it up at boot: " + DRBD_GUIDE));
         if (name.equals(BLANK)) {
             cib.draft.leaveIncomplete(resource, "Add the missing parameters of " + resource.tag);
         }
         var file = given.get("drbdconf").orElse("/etc/drbd.conf");
         if (!file.equals("/etc/drbd.conf")) {
-            cib.draft.step(primitive.line(), "Include " + file + " in /etc/drbd.conf, which the kit drbd reads");
+            cib.draft.step(
+                    Step.setup(primitive.line(), "Include " + file + " in /etc/drbd.conf, which the kit drbd reads"));
         }
         return resource;
     }
 
     /** It stays incomplete, because the kit takes over only one node's data. */
     private TranslatedResource postgresql(XmlElement primitive) {
-        var given = new AgentParameters(cib, primitive);
+        var given = cib.parameters(primitive);
         var resource = cib.draft.add(primitive.id(), "postgresql", primitive.line());
         // with datadir, pgsqlms has only the configuration in pgdata
         resource.parameters.put("data-directory", given.get("datadir", "pgdata").orElse(BLANK));
@@ -111,7 +113,8 @@ record PromotableAgents(Cib cib) {
                 "use the kit mariadb, which replicates: docs/guides/mariadb.md";
             case "ocf:heartbeat:mysql" ->
                 "put the data on a shared or replicated disk, and use --kit " + agent + ": docs/kits/adapters.md";
-            case "ocf:linbit:drbd" -> "use the kit drbd for each DRBD resource, with one primary: " + DRBD_GUIDE;
+            case "ocf:linbit:drbd", "ocf:heartbeat:drbd" ->
+                "use the kit drbd for each DRBD resource, with one primary: " + DRBD_GUIDE;
             default -> "for " + agent + ", see \"Promotable agents\" in docs/kits/adapters.md";
         };
     }

@@ -3,20 +3,41 @@ package io.genericark.shell.pacemaker;
 import io.genericark.shell.migration.UnreadableConfigurationException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** An XML element without its text, and the line where it begins. */
-record XmlElement(String name, int line, Map<String, String> attributes, List<XmlElement> children) {
+/**
+ * An XML element without its text, and the line where it begins. It remembers what the translation has asked for, so that {@link Leftovers}
+ * finds the rest. For one thread.
+ */
+final class XmlElement {
     /** More than any CIB needs; deeper ones would exhaust the stack. */
     private static final int DEEPEST = 100;
+
+    private final String name;
+    private final int line;
+    private final Map<String, String> attributes;
+    private final List<XmlElement> children;
+    private final Set<String> readAttributes = new HashSet<>();
+    private boolean isRead;
+    private boolean isCovered;
+
+    private XmlElement(String name, int line, Map<String, String> attributes, List<XmlElement> children) {
+        this.name = name;
+        this.line = line;
+        this.attributes = attributes;
+        this.children = children;
+    }
 
     /** The root of a document. A document type, and so any entity of its own, is refused. */
     static XmlElement parse(String xml) throws UnreadableConfigurationException {
@@ -73,9 +94,33 @@ record XmlElement(String name, int line, Map<String, String> attributes, List<Xm
         return new XmlElement(name, line, attributes, children);
     }
 
-    /** The value of an attribute; empty if it is missing. */
+    String name() {
+        return name;
+    }
+
+    int line() {
+        return line;
+    }
+
+    /** Reads none of them. */
+    List<XmlElement> children() {
+        return children;
+    }
+
+    /** Reads an attribute; empty if it is missing. */
     String get(String attribute) {
+        readAttributes.add(attribute);
+        return peek(attribute);
+    }
+
+    /** The value of an attribute, which does not count as read. */
+    String peek(String attribute) {
         return attributes.getOrDefault(attribute, "");
+    }
+
+    /** The values of all attributes, which do not count as read. */
+    Collection<String> values() {
+        return attributes.values();
     }
 
     String get(String attribute, String otherwise) {
@@ -86,15 +131,39 @@ record XmlElement(String name, int line, Map<String, String> attributes, List<Xm
         return get("id");
     }
 
+    /** Reads the children of this name, but neither their attributes nor their own children. */
     Stream<XmlElement> all(String child) {
-        return children.stream().filter(each -> each.name.equals(child));
+        return children.stream().filter(each -> each.name.equals(child)).map(XmlElement::read);
     }
 
     Optional<XmlElement> first(String child) {
         return all(child).findFirst();
     }
 
-    /** This element and everything in it. */
+    /** Notes that the translation knows this element. */
+    XmlElement read() {
+        isRead = true;
+        return this;
+    }
+
+    boolean isRead() {
+        return isRead;
+    }
+
+    /** Notes that a remark or a step covers this element with everything in it, or that none of it has an effect. */
+    void cover() {
+        isCovered = true;
+    }
+
+    boolean isCovered() {
+        return isCovered;
+    }
+
+    Stream<String> unreadAttributes() {
+        return attributes.keySet().stream().filter(attribute -> !readAttributes.contains(attribute));
+    }
+
+    /** This element and everything in it. Reads none of them. */
     Stream<XmlElement> descendants() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(XmlElement::descendants));
     }

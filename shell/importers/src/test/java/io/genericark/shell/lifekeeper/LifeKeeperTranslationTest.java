@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.shell.migration.Remark;
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.Translation;
 import io.genericark.shell.migration.UnreadableConfigurationException;
 import java.io.IOException;
@@ -62,7 +63,13 @@ class LifeKeeperTranslationTest {
                   --extend db1:1,db2:10 \\
                   --id 'nightly jobs' \\
                   --param $'info=port=8080 it\\'s on' \\
-                  --policy check-after-remove=off
+                  --policy check-after-remove=off \\
+                  --policy check-interval=120s \\
+                  --policy check-timeout=22s \\
+                  --policy unanswered=0 \\
+                  --policy restore-timeout=1h \\
+                  --policy remove-timeout=1h \\
+                  --policy recover-timeout=1h
                 resource create ip-10.0.0.7 --kit ip-address \\
                   --extend db1:1,db2:10 \\
                   --param ip=10.0.0.7/22 \\
@@ -81,6 +88,7 @@ class LifeKeeperTranslationTest {
                 .containsExactly(
                         "6: Copy the scripts of batch to scripts/batch/ as restore, remove, quickCheck and recover:"
                                 + " docs/kits/adapters.md",
+                        "6: Measure restore and remove of batch, and lower their timeouts: docs/guides/migrate.md#times",
                         "21: /data cannot be a tag here, and is named data",
                         "21: Add the device and the mount options of data, as findmnt /data shows them:"
                                 + " docs/guides/filesystem.md",
@@ -103,7 +111,7 @@ class LifeKeeperTranslationTest {
                           --param device=...""", "resource depend batch data");
         assertThat(translation.held())
                 .containsExactly(new Translation.Held(
-                        List.of("batch"), List.of(2, 3), List.of("resource start batch --no-wait")));
+                        List.of("batch"), List.of(3, 4), List.of("resource start batch --no-wait")));
     }
 
     @Test
@@ -139,7 +147,7 @@ class LifeKeeperTranslationTest {
 
         assertThat(translation.commands()).noneMatch(command -> command.startsWith("resource start"));
         assertThat(translation.steps())
-                .contains(new Remark(11, "Check batch, because this line was not understood: /data"));
+                .contains(Step.review(11, "Check batch, because this line was not understood: /data"));
     }
 
     @Test
@@ -157,8 +165,8 @@ class LifeKeeperTranslationTest {
 
         assertThat(translation.commands()).singleElement().asString().startsWith("resource create raw");
         assertThat(translation.steps())
-                .extracting(Remark::text)
-                .hasSize(2)
+                .extracting(Step::text)
+                .hasSize(3)
                 .endsWith("Set up fencing, because nothing reserves the shared disk device7 of raw:"
                         + " docs/guides/fencing.md");
     }
@@ -169,7 +177,7 @@ class LifeKeeperTranslationTest {
 
         assertThat(LifeKeeperTranslation.of(DISPLAY.replace("Communication", disk))
                         .steps())
-                .extracting(Remark::text)
+                .extracting(Step::text)
                 .contains("Add --param reservation=true to data, or set up fencing, because nothing reserves its"
                         + " shared disk disk7: docs/guides/filesystem.md#reservations");
     }

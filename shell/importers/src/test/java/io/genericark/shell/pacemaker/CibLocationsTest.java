@@ -32,7 +32,7 @@ class CibLocationsTest {
     void anExpiredBanIsLeftOut(String date) throws UnreadableConfigurationException {
         var translation = ban(date);
 
-        assertThat(translation.commands().getFirst()).endsWith("node-a:1,node-b:2");
+        assertThat(translation.commands().getFirst()).contains("node-a:1,node-b:2 ");
         assertThat(translation.held()).isEmpty();
         assertThat(translation.remarks())
                 .extracting(Remark::text)
@@ -63,7 +63,7 @@ class CibLocationsTest {
     void aBanThatHasBegunAndNeverEndsCounts() throws UnreadableConfigurationException {
         var translation = ban("operation='gt' start='2024-01-01'");
 
-        assertThat(translation.commands().getFirst()).endsWith("--extend node-b:1");
+        assertThat(translation.commands().getFirst()).contains("--extend node-b:1 ");
         assertThat(translation.remarks())
                 .singleElement()
                 .extracting(Remark::text)
@@ -77,7 +77,7 @@ class CibLocationsTest {
         var translation = Cibs.translate(cib(2, "", units(0, "db1", "dbx"), ban));
 
         assertThat(translation.held()).isEmpty();
-        assertThat(translation.commands().get(0)).endsWith("--extend node-b:1");
+        assertThat(translation.commands().get(0)).contains("--extend node-b:1 ");
         assertThat(translation.commands().get(1)).contains("node-a:");
     }
 

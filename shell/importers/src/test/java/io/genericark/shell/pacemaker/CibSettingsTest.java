@@ -9,6 +9,7 @@ import static io.genericark.shell.pacemaker.Cibs.units;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.genericark.shell.migration.Remark;
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.Translation;
 import io.genericark.shell.migration.UnreadableConfigurationException;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class CibSettingsTest {
                 + "<op id='b' name='stop' interval='0' timeout='300'/>");
 
         assertThat(translation.commands().getFirst()).contains("recover-timeout=920s");
-        assertThat(withOperations("").commands().getFirst()).doesNotContain("recover-timeout");
+        assertThat(withOperations("").commands().getFirst()).contains("recover-timeout=60s");
     }
 
     /** A deep check that hangs is only a warning. */
@@ -46,7 +47,7 @@ class CibSettingsTest {
     void anIntervalThatCannotBeReadIsNamed() throws UnreadableConfigurationException {
         assertThat(withOperations("<op id='a' name='monitor' interval='P1M'/>").remarks())
                 .extracting(Remark::text)
-                .contains("the time 'P1M', for the policy check-interval of p");
+                .contains("the time 'P1M' in the operation monitor of p");
     }
 
     @Test
@@ -58,7 +59,7 @@ class CibSettingsTest {
                 location("p", "node-b", 50)));
 
         assertThat(translation.commands().getFirst())
-                .contains("restore-timeout=90s")
+                .contains("remove-timeout=90s")
                 .doesNotContain("switchback");
         assertThat(translation.remarks()).extracting(Remark::text).noneMatch(text -> text.contains("default-"));
     }
@@ -67,7 +68,7 @@ class CibSettingsTest {
     void aNodeThatOnlyVotesGetsNoResource() throws UnreadableConfigurationException {
         var xml = cib(3, "", units(0, "p"), "").replace("uname='node-c'", "uname='node-c' type='ping'");
 
-        assertThat(Cibs.translate(xml).commands().getFirst()).endsWith("--extend node-a:1,node-b:2");
+        assertThat(Cibs.translate(xml).commands().getFirst()).contains("--extend node-a:1,node-b:2 ");
     }
 
     @Test
@@ -104,7 +105,7 @@ class CibSettingsTest {
                   node-a/vm=vm-a \\
                   node-b/vm=vm-b node-b/vcenter=west node-b/user=u node-b/password=secret:vcenter-node-b""");
         assertThat(translation.steps())
-                .extracting(Remark::text)
+                .extracting(Step::text)
                 .containsExactly("Put vCenter's password into /etc/ark/secrets/vcenter and"
                         + " /etc/ark/secrets/vcenter-node-b on each node, and let the nodes trust its certificate:"
                         + " docs/guides/vmware.md");

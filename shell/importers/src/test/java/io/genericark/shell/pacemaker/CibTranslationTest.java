@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.genericark.shell.migration.Remark;
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.UnreadableConfigurationException;
 import org.junit.jupiter.api.Test;
 
@@ -85,24 +86,30 @@ class CibTranslationTest {
                   --param $'nic=it\\'s \\nhere' \\
                   --param node-c/nic=eth1 \\
                   --policy check-interval=10s \\
-                  --policy check-timeout=20s \\
-                  --policy restore-timeout=60s \\
                   --policy deep-check-interval=3600s \\
+                  --policy check-timeout=20s \\
+                  --policy restore-timeout=80s \\
                   --policy remove-timeout=45s \\
                   --policy recover-timeout=125s \\
                   --policy switchback=automatic
                 resource create nginx --kit systemd:nginx \\
                   --extend node-c:1,node-b:2 \\
-                  --policy restore-timeout=45s \\
-                  --policy remove-timeout=45s \\
+                  --policy check-interval=366d \\
+                  --policy failures=1000000 \\
+                  --policy unanswered=0 \\
                   --policy check-timeout=45s \\
+                  --policy restore-timeout=90s \\
+                  --policy remove-timeout=45s \\
                   --policy recover-timeout=135s \\
                   --policy switchback=automatic
                 resource create pg --kit ocf:heartbeat:pgsql \\
                   --extend node-c:1,node-b:2 \\
-                  --policy restore-timeout=45s \\
-                  --policy remove-timeout=45s \\
+                  --policy check-interval=366d \\
+                  --policy failures=1000000 \\
+                  --policy unanswered=0 \\
                   --policy check-timeout=45s \\
+                  --policy restore-timeout=90s \\
+                  --policy remove-timeout=45s \\
                   --policy recover-timeout=135s \\
                   --policy switchback=automatic
                 resource create web --kit group \\
@@ -122,12 +129,14 @@ class CibTranslationTest {
         assertThat(Cibs.translate(CIB).remarks())
                 .extracting(remark -> remark.line() + ": " + remark.text())
                 .containsExactly(
+                        "39: nginx has no monitor, so its policies leave a failure unnoticed here, too",
+                        "41: pg has no monitor, so its policies leave a failure unnoticed here, too",
                         "44: Stop by hand what Pacemaker leaves running because of is-managed=false of pg",
                         "45: failure-timeout=60 of pg",
-                        "48: Set up fencing in place of fence_ipmilan: docs/guides/fencing.md",
-                        "49: If the clone ping-clone is still needed, run it outside of the cluster: here a resource"
-                                + " runs on one node at a time",
-                        "56: Make sure that web is safe without the order o-2: ping-clone was not translated");
+                        "48: Keep the fence agent fence_ipmilan installed on each node, with the files that it reads",
+                        "48: Add the fence device of each node to cluster set fencing: docs/guides/fencing.md",
+                        "49: when ping-clone fails on a node, all services leave it, but they stay if no other node is healthy",
+                        "50: Add the ping nodes of the old cluster to ark.health.ping in ark.conf on node-a, node-b, node-c");
     }
 
     @Test
@@ -153,7 +162,7 @@ class CibTranslationTest {
         var why = ", because here only the owner runs an instance: ";
         assertThat(translation.commands()).isEmpty();
         assertThat(translation.steps())
-                .extracting(Remark::text)
+                .extracting(Step::text)
                 .containsExactly(
                         "Replace the promotable clone cache-clone" + why
                                 + "use the kit redis, which replicates: docs/guides/applications.md",
@@ -161,8 +170,7 @@ class CibTranslationTest {
                                 + " and give the primary's node the best priority: docs/guides/postgresql.md",
                         "Replace the promotable clone ms-own" + why
                                 + "for ocf:x:y, see \"Promotable agents\" in docs/kits/adapters.md",
-                        "If the clone plain is still needed, run it outside of the cluster: here a resource runs on"
-                                + " one node at a time");
+                        "Replace the clone plain: here a resource runs on one node at a time, and a unit on each node would not do the same");
     }
 
     @Test
@@ -180,7 +188,7 @@ class CibTranslationTest {
                   </constraints>
                 </configuration>""");
         assertThat(translation.commands()).contains("resource set batch --policy never-with=db --policy avoid=web");
-        assertThat(translation.remarks()).isEmpty();
+        assertThat(translation.remarks()).extracting(Remark::text).allMatch(text -> text.contains("has no monitor"));
     }
 
     @Test
@@ -205,12 +213,13 @@ class CibTranslationTest {
                   </constraints>
                 </configuration>""");
         assertThat(translation.commands())
+                .map(command -> command.replaceAll(" \\\\\n  --policy \\S+", ""))
                 .containsExactly(
                         "resource create one --kit ocf:x:y \\\n  --extend b:1 \\\n  --param port=1",
                         "resource create two --kit ocf:x:z \\\n  --param port=1",
                         "resource start one --no-wait");
-        assertThat(translation.remarks())
-                .extracting(Remark::text)
+        assertThat(translation.steps())
+                .extracting(Step::text)
                 .containsExactly(
                         "Choose the nodes of two and what runs with it: the scores allow none",
                         "Make sure that two is safe without the order o: one may run on another node, and a dependency"

@@ -74,12 +74,16 @@ public final class Cibs {
         return primitive(id, "class='stonith' type='" + type + "'", parameters);
     }
 
-    /** Primitives without parameters, each with this stickiness. */
+    /** Primitives without parameters, each with a monitor and this stickiness. */
     public static String units(int stickiness, String... ids) {
         return Stream.of(ids)
-                .map(id -> "<primitive id='%s' class='ocf' provider='heartbeat' type='Dummy'>%s</primitive>"
-                        .formatted(id, set("meta_attributes", id, "resource-stickiness=" + stickiness)))
+                .map(id -> "<primitive id='%s' class='ocf' provider='heartbeat' type='Dummy'>%s%s</primitive>"
+                        .formatted(id, set("meta_attributes", id, "resource-stickiness=" + stickiness), monitor(id)))
                 .collect(Collectors.joining());
+    }
+
+    private static String monitor(String id) {
+        return "<operations><op id='" + id + "-monitor' name='monitor' interval='10s'/></operations>";
     }
 
     public static String group(String id, String members) {

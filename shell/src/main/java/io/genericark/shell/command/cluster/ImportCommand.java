@@ -6,6 +6,7 @@ import io.genericark.shell.command.common.Subcommand;
 import io.genericark.shell.command.common.UserFile;
 import io.genericark.shell.lifekeeper.LifeKeeperTranslation;
 import io.genericark.shell.migration.OtherFormats;
+import io.genericark.shell.migration.Step;
 import io.genericark.shell.migration.Translation;
 import io.genericark.shell.migration.TranslationText;
 import io.genericark.shell.migration.UnreadableConfigurationException;
@@ -49,6 +50,9 @@ public final class ImportCommand extends Subcommand implements Callable<Integer>
                     "note: {} in {} could not be translated exactly; the comments name them",
                     Message.of(count == 1 ? "{} thing" : "{} things", count),
                     file);
+        }
+        if (translation.steps().stream().anyMatch(step -> step.kind() == Step.Kind.UNSUPPORTED)) {
+            tell("warning: a part of this cluster cannot be migrated. Next: read the steps in the comments at the top");
         }
         if (!translation.held().isEmpty()) {
             var tags = translation.held().stream().flatMap(held -> held.tags().stream());

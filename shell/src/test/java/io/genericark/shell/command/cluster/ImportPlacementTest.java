@@ -11,30 +11,15 @@ import static io.genericark.testing.Prerequisites.requireProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.genericark.admin.AdminReply.KitList;
-import io.genericark.admin.NodeReport;
 import io.genericark.core.NodeId;
-import io.genericark.core.Timing;
 import io.genericark.core.command.Command;
-import io.genericark.core.state.ClusterState;
-import io.genericark.core.state.NodeRole;
-import io.genericark.shell.Samples;
-import io.genericark.shell.command.ArkCommandLine;
-import io.genericark.shell.definition.ChangePlan.NewParameters;
-import io.genericark.shell.definition.Surplus;
 import io.genericark.shell.dryrun.DryRun;
-import io.genericark.shell.migration.Translation;
 import io.genericark.shell.pacemaker.Cibs;
-import io.genericark.shell.session.NodeAccess;
-import io.genericark.shell.session.Time;
-import io.genericark.shell.view.ClusterSnapshot;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,6 +125,17 @@ class ImportPlacementTest {
                         "a node in standby is drained",
                         cib(2, UNFENCED, four, location("g", "node-b", 200))
                                 .replace("name='rack' value='2'", "name='standby' value='on'")),
+                arguments(
+                        "exclusive locations leave out the other nodes",
+                        cib(
+                                3,
+                                UNFENCED,
+                                four,
+                                (location("g", "node-c", 10) + location("g", "node-b", 0))
+                                        .replace("/>", " resource-discovery='exclusive'/>"))),
+                arguments(
+                        "a node with a negative score",
+                        cib(2, UNFENCED, four, "").replace("uname='node-a'", "uname='node-a' score='-1'")),
                 arguments("independent services spread", cib(2, UNFENCED, units(10, "p", "q", "r"), "")),
                 arguments(
                         "a set that stays apart",
@@ -240,7 +236,10 @@ class ImportPlacementTest {
 
     private List<Moment> moments(String cib) throws Exception {
         var nodes = new SimulatedPacemaker(cib, directory).nodes();
-        var applied = applied(Cibs.translate(cib), nodes);
+        var translation = Cibs.translate(cib);
+        var commands = new ArrayList<>(translation.commands());
+        translation.held().forEach(held -> commands.addAll(held.commands()));
+        var applied = ImportedCluster.applied(commands, nodes);
         var moments = new ArrayList<Moment>();
         for (var name : nodes) {
             var node = new NodeId(name);
@@ -257,50 +256,9 @@ class ImportPlacementTest {
         return moments;
     }
 
-    /** The state after {@code ark cluster apply}. The kits are taken on trust. */
-    private static ClusterState applied(Translation translation, Set<String> nodes) {
-        var roles = new TreeMap<>(Map.of(new NodeId("witness"), NodeRole.WITNESS));
-        nodes.forEach(node -> roles.put(new NodeId(node), NodeRole.VOTER));
-        var cluster = new DryRun(ClusterState.EMPTY, 0).submit(new Command.Form("imported", Timing.DEFAULT, roles));
-        roles.keySet().forEach(node -> cluster.submit(new Command.Join(node, 1)));
-        var snapshot = new ClusterSnapshot(
-                cluster.state(), Samples.report(roles.firstKey(), NodeReport.Quorum.YES, roles.keySet()), 0);
-
-        var commands = new ArrayList<>(translation.commands());
-        translation.held().forEach(held -> commands.addAll(held.commands()));
-        var text = String.join("\n", commands);
-        var node = new NodeAccess(_ -> new KitList(List.of(), List.of(), List.of()), Time.SYSTEM);
-        var kits = new InMemoryKits(node, kits(text));
-        var wanted = DefinitionFile.of(text, "cluster.ark", snapshot, kits, ArkCommandLine::on);
-        for (var change : ChangePlans.find(snapshot, wanted, Surplus.KEEP, NewParameters.NOW)
-                .changes()) {
-            assertThat(cluster.submit(change.command()).refusal()).isNull();
-            cluster.carryOut();
-        }
-        return cluster.state();
-    }
-
-    private static Set<String> kits(String text) {
-        var kits = new HashSet<String>();
-        var words = List.of(text.split("\\s+", -1));
-        for (var i = 1; i < words.size(); i++) {
-            if (Set.of("--kit", "fencing").contains(words.get(i - 1))) {
-                kits.add(words.get(i));
-            }
-        }
-        return kits;
-    }
-
     /** Pacemaker places only the members of a group. */
     private static Map<String, String> places(DryRun cluster, String cib) {
-        var state = cluster.carryOut().state();
-        var places = new TreeMap<String, String>();
-        for (var tag : state.resources().keySet()) {
-            var owner = state.placementOf(tag).owner();
-            if (owner != null && state.statusOf(tag, owner).state().inService()) {
-                places.put(tag.value(), owner.value());
-            }
-        }
+        var places = ImportedCluster.places(cluster);
         places.keySet().removeIf(tag -> cib.replace('"', '\'').contains("<group id='" + tag + "'"));
         return places;
     }

@@ -1,37 +1,53 @@
 package io.genericark.shell.command.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.transform.TransformerException;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamResult;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
 
-/** Pacemaker's own scheduler, run by {@code crm_simulate} on a CIB in a file. All nodes are up at first. */
+/** Pacemaker's own scheduler, run by {@code crm_simulate} on a CIB in a file. At first all nodes are up, and nothing runs. */
 final class SimulatedPacemaker {
-    private static final Pattern NODE = Pattern.compile("<node id=.(\\d+). uname=.([\\w-]+).");
-    private static final Pattern PRIMITIVE = Pattern.compile("<primitive id=.([\\w-]+).");
-    private static final Pattern RUNNING = Pattern.compile("<resource id=\"([\\w-]+)\" resource_agent=\"(?!stonith)"
-            + "[^>]* role=\"(?:Started|Promoted)\"[^>]*>\\s*<node name=\"([\\w-]+)\"");
-
     private final Path directory;
     private final Map<String, String> ids = new LinkedHashMap<>();
-    private String cib;
+    private Document cib;
 
-    SimulatedPacemaker(String configuration, Path directory) {
+    SimulatedPacemaker(String configuration, Path directory) throws IOException {
         this.directory = directory;
-        NODE.matcher(configuration).results().forEach(node -> ids.put(group(node, 2), group(node, 1)));
-        cib = configuration;
-        var states = ids.keySet().stream().map(this::joined).collect(Collectors.joining());
-        cib = cib.replace("<status/>", "<status>" + states + "</status>");
+        // Debian's Pacemaker is older than some files, and knows these options by their former names
+        cib = parse(configuration.replaceAll("name=([\"'])fencing-", "name=$1stonith-"));
+        var root = cib.getDocumentElement();
+        root.setAttribute("validate-with", "none");
+        root.removeAttribute("crm_feature_set");
+        root.setAttribute("have-quorum", "1");
+        root.removeAttribute("execution-date");
+        all(root, "status").forEach(root::removeChild);
+        add(root, "status");
+        for (var node : all(root, "node")) {
+            if (!List.of("remote", "ping").contains(node.getAttribute("type"))) {
+                ids.put(node.getAttribute("uname"), node.getAttribute("id"));
+            }
+        }
+        ids.keySet().forEach(this::start);
     }
 
     Set<String> nodes() {
@@ -40,56 +56,111 @@ final class SimulatedPacemaker {
 
     /** The node is cleanly down, and runs nothing. */
     void stop(String node) {
-        replace(node, state(node) + " in_ccm='false' crmd='offline' join='down' expected='down'></node_state>");
+        state(node, "in_ccm", "false", "crmd", "offline", "join", "down", "expected", "down");
     }
 
+    /** The node has the attributes that agents set while the network works and the data is current. */
     void start(String node) {
-        replace(node, joined(node));
+        var state = state(node, "in_ccm", "true", "crmd", "online", "join", "member", "expected", "member");
+        var set = add(
+                add(state, "transient_attributes", "id", state.getAttribute("id")),
+                "instance_attributes",
+                "id",
+                "status-" + node);
+        for (var primitive : all(cib.getDocumentElement(), "primitive")) {
+            var given = new HashMap<String, String>();
+            all(primitive, "nvpair").forEach(pair -> given.put(pair.getAttribute("name"), pair.getAttribute("value")));
+            var hosts = given.getOrDefault("host_list", "").strip().split("\\s+", -1).length;
+            var attribute = switch (primitive.getAttribute("type")) {
+                case "ping", "pingd" ->
+                    Map.entry(
+                            given.getOrDefault("name", "pingd"),
+                            hosts * Long.parseLong(given.getOrDefault("multiplier", "1")));
+                case "ethmonitor" -> Map.entry(given.getOrDefault("name", "ethmonitor-" + given.get("interface")), 1L);
+                default -> Map.entry("master-" + primitive.getAttribute("id"), 10_000L);
+            };
+            add(
+                    set,
+                    "nvpair",
+                    "id",
+                    node + "-" + primitive.getAttribute("id"),
+                    "name",
+                    attribute.getKey(),
+                    "value",
+                    attribute.getValue().toString());
+        }
     }
 
     /** Carries out one transition. Returns the node of each primitive that is started or promoted. */
     Map<String, String> settle() throws IOException, InterruptedException {
-        var before = Files.writeString(directory.resolve("before.xml"), cib);
+        var before = directory.resolve("before.xml");
         var after = directory.resolve("after.xml");
+        try {
+            TransformerFactory.newDefaultInstance()
+                    .newTransformer()
+                    .transform(new DOMSource(cib), new StreamResult(before.toFile()));
+        } catch (TransformerException e) {
+            throw new IOException(e);
+        }
         var process = new ProcessBuilder(
                         "crm_simulate", "-S", "-x", before.toString(), "-O", after.toString(), "--output-as=xml")
-                .redirectErrorStream(true)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        cib = Files.readString(after);
+        if (process.waitFor() != 0) {
+            throw new IOException("crm_simulate has failed: " + output);
+        }
+        cib = parse(Files.readString(after));
         var places = new TreeMap<String, String>();
-        RUNNING.matcher(output.substring(output.indexOf("<revised_cluster_status")))
-                .results()
-                .forEach(found -> places.put(group(found, 1), group(found, 2)));
+        for (var resource : all(
+                all(parse(output).getDocumentElement(), "revised_cluster_status")
+                        .getFirst(),
+                "resource")) {
+            if (resource.getAttribute("role").matches("Started|Promoted")
+                    && !resource.getAttribute("resource_agent").startsWith("stonith")) {
+                all(resource, "node")
+                        .forEach(node -> places.put(
+                                resource.getAttribute("id").replaceFirst(":\\d+$", ""), node.getAttribute("name")));
+            }
+        }
         return places;
     }
 
-    /** Every instance of a promotable clone says that it could be promoted, as an agent does whose data is current. */
-    private String joined(String node) {
-        var scores = PRIMITIVE
-                .matcher(cib)
-                .results()
-                .map(found ->
-                        "<nvpair id='%1$s-%2$s' name='master-%2$s' value='10000'/>".formatted(node, found.group(1)))
-                .collect(Collectors.joining());
-        return state(node) + " in_ccm='true' crmd='online' join='member' expected='member'>"
-                + "<transient_attributes id='%s'><instance_attributes id='status-%1$s'>%s</instance_attributes>"
-                        .formatted(ids.get(node), scores)
-                + "</transient_attributes></node_state>";
+    private Element state(String node, String... attributes) {
+        var status = all(cib.getDocumentElement(), "status").getFirst();
+        all(status, "node_state").stream()
+                .filter(state -> state.getAttribute("uname").equals(node))
+                .forEach(status::removeChild);
+        var state = add(status, "node_state", attributes);
+        state.setAttribute("id", Objects.requireNonNull(ids.get(node)));
+        state.setAttribute("uname", node);
+        return state;
     }
 
-    private static String group(MatchResult found, int number) {
-        return Objects.requireNonNull(found.group(number));
+    /** @param attributes names and values in turn */
+    private Element add(Element parent, String name, String... attributes) {
+        var child = cib.createElement(name);
+        for (var i = 0; i < attributes.length; i += 2) {
+            child.setAttribute(attributes[i], attributes[i + 1]);
+        }
+        parent.appendChild(child);
+        return child;
     }
 
-    private String state(String node) {
-        return "<node_state id='%s' uname='%s'".formatted(ids.get(node), node);
+    private static List<Element> all(Element parent, String name) {
+        var found = parent.getElementsByTagName(name);
+        return IntStream.range(0, found.getLength())
+                .mapToObj(i -> (Element) Objects.requireNonNull(found.item(i)))
+                .toList();
     }
 
-    private void replace(String node, String state) {
-        var changed = cib.replaceFirst("(?s)<node_state [^>]*uname=." + node + "[^>]*?(/>|>.*?</node_state>)", state);
-        assertThat(changed).isNotEqualTo(cib);
-        cib = changed;
+    private static Document parse(String xml) throws IOException {
+        try {
+            var factory = DocumentBuilderFactory.newDefaultInstance();
+            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            return factory.newDocumentBuilder().parse(new InputSource(new StringReader(xml)));
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IOException(e);
+        }
     }
 }

@@ -1,0 +1,121 @@
+package io.genericark.shell.pacemaker;
+
+import static io.genericark.shell.pacemaker.Cibs.cib;
+import static io.genericark.shell.pacemaker.Cibs.device;
+import static io.genericark.shell.pacemaker.Cibs.units;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.genericark.shell.migration.Remark;
+import io.genericark.shell.migration.Step;
+import io.genericark.shell.migration.Translation;
+import io.genericark.shell.migration.UnreadableConfigurationException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Standard fence agents become kits, with their host maps and as much of their levels as one device for each node allows. */
+class CibFencingTest {
+    private static final String WEB = units(0, "web");
+    private static final String BOARDS = device(
+                    "a",
+                    "fence_ipmilan",
+                    "ip=10.9.0.1 username=admin password=not-a-secret pcmk_host_list=node-a delay=15")
+            + device("b", "fence_ipmilan", "ip=10.9.0.2 username=admin password=not-a-secret pcmk_host_list=node-b");
+
+    private static Translation withLevels(String devices, String... levels) throws UnreadableConfigurationException {
+        var topology = IntStream.range(0, levels.length)
+                .mapToObj(i -> "<fencing-level id='l%d' index='%1$d' target-pattern='node' devices='%s'/>"
+                        .formatted(i + 1, levels[i]))
+                .collect(Collectors.joining("", "<fencing-topology>", "</fencing-topology></configuration>"));
+        return Cibs.translate(cib(2, "", WEB + devices, "").replace("</configuration>", topology));
+    }
+
+    @Test
+    void eachNodeKeepsItsBoardAndThePasswordBecomesASecret() throws Exception {
+        var translation = Cibs.translate(cib(2, "stonith-timeout=2min", WEB + BOARDS, ""));
+
+        assertThat(translation.incomplete()).containsExactly("""
+                cluster set fencing fence:ipmilan --mode before \\
+                  username=admin password=secret:a \\
+                  node-a/ip=10.9.0.1 \\
+                  node-b/ip=10.9.0.2 \\
+                  start-again=true \\
+                  timeout=120s""", "resource set web --policy failed-stop=fence");
+        assertThat(translation.held()).hasSize(1);
+        assertThat(translation.steps()).extracting(Step::kind).containsOnly(Step.Kind.SETUP);
+        assertThat(translation.toString()).doesNotContain("not-a-secret");
+    }
+
+    @Test
+    void aHostMapGivesThePlugs() throws Exception {
+        var translation = Cibs.translate(cib(
+                2,
+                "stonith-action=off",
+                WEB + device("f", "fence_xvm", "pcmk_host_map=node-a:vm1;node-b:node-b timeout=9"),
+                ""));
+
+        assertThat(translation.commands())
+                .contains("""
+                cluster set fencing fence:xvm --mode before \\
+                  agent-timeout=9 \\
+                  node-a/plug=vm1""", "resource set web --policy failed-stop=fence", "resource start web --no-wait");
+    }
+
+    @Test
+    void aFailedStopThatBlockedStillBlocks() throws Exception {
+        var blocking = WEB.replace(
+                "</primitive>",
+                "<operations><op id='o' name='stop' interval='0' on-fail='block'/></operations></primitive>");
+
+        assertThat(Cibs.translate(cib(2, "", blocking + device("f", "fence_xvm", ""), ""))
+                        .commands())
+                .noneMatch(command -> command.contains("failed-stop"));
+    }
+
+    @Test
+    void oneBoardIsNeverUsedForSeveralNodes() throws Exception {
+        var translation = Cibs.translate(cib(2, "", WEB + device("f", "fence_ipmilan", "ip=10.9.0.1"), ""));
+
+        assertThat(translation.incomplete().getFirst())
+                .contains("node-a/...", "node-b/...")
+                .doesNotContain("10.9.0.1");
+        assertThat(translation.held()).hasSize(1);
+    }
+
+    @Test
+    void theFirstLevelThatPowersOffByItselfIsUsed() throws Exception {
+        var devices = device("dump", "fence_kdump", "")
+                + device("left", "fence_apc", "ip=l")
+                + device("right", "fence_apc", "ip=r")
+                + device("vm", "fence_virsh", "ip=host");
+
+        var translation = withLevels(devices, "dump", "left,right", "vm");
+
+        assertThat(translation.commands()).anyMatch(command -> command.startsWith("cluster set fencing fence:virsh"));
+        assertThat(translation.remarks())
+                .extracting(Remark::text)
+                .filteredOn(text -> text.startsWith("fencing level"))
+                .hasSize(2);
+    }
+
+    @Test
+    void oneOfTwoPowerSuppliesIsNotEnough() throws Exception {
+        var translation =
+                withLevels(device("left", "fence_apc", "ip=l") + device("right", "fence_apc", "ip=r"), "left,right");
+
+        assertThat(translation.commands())
+                .noneMatch(command -> command.startsWith("cluster set") || command.startsWith("resource start"));
+    }
+
+    @Test
+    void sbdIsReplacedByTheGuardsWatchdog() throws Exception {
+        var translation = Cibs.translate(cib(2, "", WEB + device("f", "fence_sbd", "devices=/dev/sdb"), ""));
+
+        assertThat(translation.steps())
+                .singleElement()
+                .extracting(Step::text)
+                .asString()
+                .contains("ark.guard.watchdog");
+        assertThat(translation.held()).hasSize(1);
+    }
+}
