@@ -545,8 +545,8 @@ class DefinitionCommandsTest {
                 """);
         var imported = ark("import", cib.toString());
         assertThat(imported.code()).isZero();
-        assertThat(imported.out()).contains("#   1. If the bundle b remove vip is still needed");
-        assertThat(imported.err()).startsWith("note: 1 thing in");
+        assertThat(imported.out()).contains("#   1. Keep b remove vip on Pacemaker");
+        assertThat(imported.err()).startsWith("note: 2 things in").contains("cannot be migrated");
 
         var file = Files.writeString(dir.resolve("cluster.ark"), imported.out());
         ok("cluster", "apply", file.toString());

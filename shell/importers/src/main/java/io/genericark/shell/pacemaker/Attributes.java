@@ -25,6 +25,11 @@ record Attributes(List<Entry> entries, Consumer<Pair> undecided) {
             return element.line();
         }
 
+        /** The name of its node, the id of its resource or operation, or the name of its section. */
+        String ownerName() {
+            return owner.peek("uname").isEmpty() ? owner.get("id", owner.name()) : owner.peek("uname");
+        }
+
         String text() {
             return name + "=" + value;
         }

@@ -223,7 +223,8 @@ final class CibResources {
                     cib.draft.hold(
                             parts,
                             pair.line(),
-                            "Stop by hand what Pacemaker leaves running because of " + Leftovers.text(pair));
+                            "Stop by hand what Pacemaker leaves running because of " + pair.text() + " of "
+                                    + pair.ownerName());
                 });
         meta.get("resource-stickiness")
                 .ifPresent(value -> stickiness.put(parts.getFirst(), Math.max(0, Score.of(value))));
@@ -233,7 +234,8 @@ final class CibResources {
             } else {
                 cib.remark(
                         pair.line(),
-                        Leftovers.text(pair) + ": here a resource moves when one recovery on its node has failed");
+                        pair.text() + " of " + pair.ownerName()
+                                + ": here a resource moves when one recovery on its node has failed");
             }
         });
         meta.find("remote-node").ifPresent(pair -> {

@@ -91,13 +91,17 @@ final class Leftovers {
 
     private void attribute(XmlElement element, String name, List<TranslatedResource> scope) {
         var value = element.peek(name);
-        report(KnownNames.of(name, value), scope, element.line(), name + "=" + value + " of " + name(element));
+        report(
+                KnownNames.of(name, value),
+                scope,
+                element.line(),
+                name + "=" + value + " of " + element.get("id", element.name()));
     }
 
     /** A parameter forbids nothing. Its value may be a password. */
     private void unread(Attributes.Pair pair, List<TranslatedResource> scope) {
         if (pair.kind().equals(Cib.PARAMETERS)) {
-            cib.remark(pair.line(), "parameter " + pair.name() + " of " + owner(pair));
+            cib.remark(pair.line(), "parameter " + pair.name() + " of " + pair.ownerName());
         } else {
             report(KnownNames.ofPair(pair.name(), pair.value()), scope, pair.line(), text(pair));
         }
@@ -111,12 +115,12 @@ final class Leftovers {
                 || (isSetting && KnownNames.ofPair(pair.name(), pair.value()) != KnownNames.Effect.UNKNOWN)) {
             cib.remark(
                     pair.line(),
-                    pair.name() + " of " + owner(pair) + ": its condition can change while the cluster runs");
+                    pair.name() + " of " + pair.ownerName() + ": its condition can change while the cluster runs");
         } else {
             cib.draft.hold(
                     scope,
                     pair.line(),
-                    "Decide whether " + pair.name() + " of " + owner(pair)
+                    "Decide whether " + pair.name() + " of " + pair.ownerName()
                             + " applies: its condition can change while the cluster runs");
         }
     }
@@ -129,14 +133,10 @@ final class Leftovers {
         }
     }
 
-    static String text(Attributes.Pair pair) {
-        return pair.kind().equals(Cib.OPTIONS) ? "cluster option " + pair.text() : pair.text() + " of " + owner(pair);
-    }
-
-    private static String owner(Attributes.Pair pair) {
-        return pair.owner().peek("uname").isEmpty()
-                ? pair.owner().get("id", pair.owner().name())
-                : pair.owner().peek("uname");
+    private static String text(Attributes.Pair pair) {
+        return pair.kind().equals(Cib.OPTIONS)
+                ? "cluster option " + pair.text()
+                : pair.text() + " of " + pair.ownerName();
     }
 
     private static String name(XmlElement element) {

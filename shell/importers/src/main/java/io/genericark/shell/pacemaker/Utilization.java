@@ -21,7 +21,7 @@ record Utilization(Cib cib, CibResources resources) {
                     .forEach(XmlElement::cover);
             return;
         }
-        cib.remark(strategy.get().line(), Leftovers.text(strategy.get()));
+        cib.remark(strategy.get().line(), "cluster option " + strategy.get().text());
         var total = new HashMap<String, Long>();
         var demands = new LinkedHashMap<XmlElement, Map<String, Long>>();
         cib.primitives()

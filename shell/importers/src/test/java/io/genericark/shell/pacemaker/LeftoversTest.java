@@ -60,15 +60,15 @@ class LeftoversTest {
                                         "db",
                                         "<operations><op id='o' name='monitor' interval='9' gate='x'/></operations>"),
                         "",
-                        "gate=x of op o"),
+                        "gate=x of o"),
                 arguments(
                         SERVICES,
                         location("db", "node-a", 5).replace("/>", " only='true'/>"),
-                        "only=true of rsc_location db-on-node-a"),
+                        "only=true of db-on-node-a"),
                 arguments(
                         SERVICES,
                         rule("db", "5", "attribute='#uname' operation='eq' value='node-a' negate='1'"),
-                        "negate=1 of expression db-e"),
+                        "negate=1 of db-e"),
                 arguments(SERVICES, "<rsc_quota id='q' rsc='db'/>", "rsc_quota q"));
     }
 
@@ -104,7 +104,7 @@ class LeftoversTest {
         assertThat(Cibs.translate(cib(2, "", withMeta("db", "<operations>" + monitor + "</operations>"), ""))
                         .remarks())
                 .extracting(Remark::text)
-                .contains("interval-origin=02:00 of op o", "parameter depth of o");
+                .contains("interval-origin=02:00 of o", "parameter depth of o");
     }
 
     @Test
