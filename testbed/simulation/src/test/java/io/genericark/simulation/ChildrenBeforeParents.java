@@ -9,7 +9,9 @@ import io.genericark.core.resource.Monitoring;
 import io.genericark.core.state.ClusterState;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.NodeMode;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -22,6 +24,9 @@ final class ChildrenBeforeParents implements Invariant {
 
     /** Resources that the node rightly takes to be in service although they are not, until it restores or removes them. */
     private final Set<Instance> unknowable = new HashSet<>();
+
+    /** The parents that a resource had when its last action, a probe, began. A stop that begins with a probe goes on with the remove. */
+    private final Map<Instance, Set<Tag>> parentsAtProbe = new HashMap<>();
 
     /** A restore in maintenance counts without a check, also after the maintenance has ended. */
     @Override
@@ -47,9 +52,11 @@ final class ChildrenBeforeParents implements Invariant {
     @Override
     public void ordered(World world, Machine machine, ActionOrder order) {
         var cluster = Objects.requireNonNull(machine.process()).view().cluster();
+        var instance = new Instance(machine.id, order.tag());
+        var earlierParents = parentsAtProbe.remove(instance);
         switch (order.action()) {
             case RESTORE -> {
-                unknowable.remove(new Instance(machine.id, order.tag()));
+                unknowable.remove(instance);
                 for (var child : Hierarchies.children(cluster, order.tag())) {
                     if (unknowable.contains(new Instance(machine.id, child))) {
                         continue;
@@ -70,9 +77,9 @@ final class ChildrenBeforeParents implements Invariant {
                 }
             }
             case REMOVE -> {
-                unknowable.remove(new Instance(machine.id, order.tag()));
+                unknowable.remove(instance);
                 for (var parent : Hierarchies.parents(cluster, order.tag())) {
-                    if (machine.acting.has(parent)) {
+                    if (machine.acting.has(parent) && (earlierParents == null || earlierParents.contains(parent))) {
                         throw new Violation(
                                 this,
                                 world,
@@ -80,7 +87,8 @@ final class ChildrenBeforeParents implements Invariant {
                     }
                 }
             }
-            case QUICK_CHECK, DEEP_CHECK, RECOVER, PREPARE_MOVE, PROBE -> {}
+            case PROBE -> parentsAtProbe.put(instance, Set.copyOf(Hierarchies.parents(cluster, order.tag())));
+            case QUICK_CHECK, DEEP_CHECK, RECOVER, PREPARE_MOVE -> {}
         }
     }
 
