@@ -523,6 +523,12 @@ function pointsAt(ctx, info, node) {
 
 const follows = (ctx, info, node) => pointsAt(ctx, info, node) && info.master_link_status === 'up';
 
+/** Whether replicas have a user and a password of their own. The parameter password is that of the user default. */
+function hasOwnLogin(ctx) {
+  const setting = (name) => lines(ask(ctx, 'CONFIG', 'GET', name).stdout)[1];
+  return (setting('masteruser') ?? 'default') !== 'default' && !!setting('masterauth');
+}
+
 export function follow(ctx) {
   const { floor, rebuild } = ctx.replication;
   if (!ctx.owner || ctx.owner === ctx.node || !floor) throw new ctx.KitError('TRANSIENT', 'there is no primary to follow');
@@ -548,7 +554,9 @@ export function follow(ctx) {
     }
     if (hasUnmarkedWrites(mark, record)) keepDiscarded(ctx);
   }
-  if (ctx.param('password')) change(ctx, 'set the password', ['-x', 'CONFIG', 'SET', 'masterauth'], { input: ctx.param('password') });
+  if (ctx.param('password') && !hasOwnLogin(ctx)) {
+    change(ctx, 'set the password', ['-x', 'CONFIG', 'SET', 'masterauth'], { input: ctx.param('password') });
+  }
   change(ctx, `follow ${ctx.owner}`, ['REPLICAOF', address, port]);
   for (let deadline = ctx.timeLeft() - 10000; !follows(ctx, info = run(ctx), ctx.owner); ctx.sleep(100)) {
     if (info.master_sync_in_progress === '1') deadline = ctx.timeLeft() - 10000;

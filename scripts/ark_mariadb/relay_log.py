@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ark_mariadb.gtid import includes
+from ark_mariadb.gtid import gtids, includes
 from ark_mariadb.peer import Status
 from ark_mariadb.server import SESSION, quoted
 
@@ -30,6 +30,9 @@ mariadb --no-defaults --protocol=socket --socket="$1" --user="$(id -un)" --batch
 [[ ${PIPESTATUS[*]} == [01]' 0' ]] || exit 1
 ! grep -v 'Wrong offset or I/O error' "$errors" >&2
 '''
+
+# Parallel replication crashes MariaDB unless it knows a name of the primary's log, and a replica that uses GTIDs may have none.
+ANY_LOG = 'ark-bin.000000'
 
 
 class RelayLog:
@@ -74,10 +77,16 @@ class RelayLog:
         """Applies a relay log after a restart or an error, or without its delay. MariaDB keeps it only if it is addressed by file and offset."""
         if urgent and self.server.status().applies:
             self.server.end_sessions('to stop replication')
-        file, offset, end = self.unapplied()
-        if not end:
-            return
-        self.server.change('apply the relay log', f'change master to master_use_gtid = no, master_delay = 0, relay_log_file = {quoted(file)},'
-                                                  f' relay_log_pos = {int(offset)}; start slave sql_thread')
-        if not self.await_applied(end, urgent):
-            raise self.server.rebuild_needed(f'cannot apply the transactions that this copy has received: {self.server.status().error}')
+        while True:
+            file, offset, end = self.unapplied()
+            if not end:
+                return
+            before = gtids(self.server.status().applied)
+            self.server.change('apply the relay log', f'''change master to master_use_gtid = no, master_delay = 0, relay_log_file = {quoted(file)},
+                relay_log_pos = {int(offset)}, master_log_file = {quoted(ANY_LOG)}; start slave sql_thread''')
+            if self.await_applied(end, urgent):
+                return
+            # Domains are applied in parallel, so one may be ahead. Strict mode stops at its next transaction, and the next round begins later.
+            mine = self.server.status()
+            if gtids(mine.applied) == before:
+                raise self.server.rebuild_needed(f'cannot apply the transactions that this copy has received: {mine.error}')

@@ -40,7 +40,7 @@ PRIMARY = f"""select json_build_object('names', current_setting('synchronous_sta
 # the file $2, appends the line $4 to the history file $3, and creates the file $5.
 # PostgreSQL begins the next history file with the text of the present one, unless the archive has that file.
 PREPARE = rf'''reset() {{ {RESET}; }}; write() {{ {WRITE}; }}
-reset "$1" 'synchronous_standby_names|primary_conninfo'; write "$2"; printf '%s\n' "$4" >> "$3"; : > "$5"'''
+reset "$1" 'synchronous_standby_names|primary_conninfo|primary_slot_name'; write "$2"; printf '%s\n' "$4" >> "$3"; : > "$5"'''
 
 CAUGHT_UP_BYTES = 16 << 20
 

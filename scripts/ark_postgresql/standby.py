@@ -54,7 +54,7 @@ class Standby(Access):
             if f'application_name={slot(self.ctx.node)} ' in status.values['primary_conninfo']:
                 self.name = slot(self.ctx.node)
                 status = Status(status.row, self.settings())
-            if not (status.stale or 'primary_conninfo' in status.overridden or self.cluster.rebuild):
+            if not (status.stale or status.ties or self.cluster.rebuild):
                 self.keep_following(primary, status)
                 return
         if not status or not status.in_recovery:
@@ -135,7 +135,7 @@ class Standby(Access):
         while attempts < 30:
             self.ctx.sleep(max(60, 20 + 20 * attempts))  # it needs that long to connect, and a query competes with it
             status = self.status()
-            if 'primary_conninfo' in status.overridden:
+            if status.ties:
                 self.reset_conninfo()
             elif status.source:
                 self.warn_of_settings(status)

@@ -105,6 +105,7 @@ class Status:
                 self.overridden[name] = file
             elif value != wanted[name] and context != 'postmaster':
                 self.stale.append(name)
+        self.ties = [name for name in ('primary_conninfo', 'primary_slot_name') if name in self.overridden]
 
     def override_warning(self, server: Server) -> str:
         if not self.reads_kit_file:
@@ -234,11 +235,13 @@ class Streaming(Server):
                                 what=f'PostgreSQL to load its configuration; see {self.own}/server.log')
 
     def reset_conninfo(self) -> None:
-        """Removes a primary_conninfo of ALTER SYSTEM or pg_basebackup -R, which ties a standby to one primary."""
-        if 'primary_conninfo' in self.status().overridden:
+        """Removes what ties a standby to one primary or to a foreign slot, as ALTER SYSTEM, pg_basebackup -R and repmgr leave it."""
+        names = self.status().ties
+        for name in names:
             self.ctx.gate()
-            self.ctx.log.warn('removing primary_conninfo from postgresql.auto.conf')
-            self.must('reset primary_conninfo', self.ask('alter system reset primary_conninfo', self.place()))
+            self.ctx.log.warn(f'removing {name} from postgresql.auto.conf')
+            self.must(f'reset {name}', self.ask(f'alter system reset {name}', self.place()))
+        if names:
             self.reconfigure()
 
     def status_query(self) -> str:

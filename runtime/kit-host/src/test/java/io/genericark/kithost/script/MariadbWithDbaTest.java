@@ -71,6 +71,48 @@ class MariadbWithDbaTest extends MariadbReplicas {
     }
 
     @Test
+    void aRestartedReplicaAppliesItsEncryptedRelayLogInParallel() throws Exception {
+        define(A, B);
+        Path keys = Files.writeString(root.resolve("keys"), "1;" + "5a".repeat(32) + "\n");
+        for (String node : List.of(A, B)) {
+            server(node).configure("""
+                    slave_parallel_threads = 2
+                    plugin_load_add = file_key_management
+                    file_key_management_filename = %s
+                    encrypt_binlog = ON""".formatted(keys));
+        }
+        create(1, B);
+        server(B).ask("stop slave sql_thread");
+        load.during(server(A)::inserts, () -> set.kill(A));
+        set.kill(B);
+
+        set.promote(B, 1);
+
+        assertThat(server(B).numbers()).containsAll(load.acknowledged());
+    }
+
+    @Test
+    void aRestartedReplicaSkipsWhatAnotherDomainHasAppliedAhead() throws Exception {
+        define(A, B);
+        server(B).configure("slave_parallel_threads = 2");
+        create(1, B);
+        server(A).ask("create table shop.later (n int)");
+        patiently().until(() -> server(B).ask("show tables from shop").contains("later"));
+        server(B).begin("lock tables shop.numbers read; do sleep(3600)");
+        patiently().until(() -> sessions(B, "state = 'User sleep'") > 0);
+        server(A).ask("set gtid_domain_id = 7; insert into shop.numbers values (1)");
+        server(A).ask("insert into shop.later values (1)");
+        patiently().until(() -> server(B).ask("select n from shop.later").size() == 1);
+        server(A).ask("insert into shop.numbers values (2)");
+        set.kill(A, B);
+
+        set.promote(B, 1);
+
+        assertThat(server(B).numbers()).containsExactly("1", "2");
+        assertThat(server(B).ask("select n from shop.later")).containsExactly("1");
+    }
+
+    @Test
     void aReplicaWithAFilterIsNotCurrent() throws Exception {
         begin(1, A, B);
         server(B).ask("stop slave; set global replicate_ignore_table = 'shop.numbers'; start slave");

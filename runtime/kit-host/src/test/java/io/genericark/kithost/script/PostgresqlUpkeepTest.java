@@ -36,6 +36,27 @@ class PostgresqlUpkeepTest extends PostgresqlCopies {
         assertReplicates(b, a);
     }
 
+    /** As pg_basebackup -R -S and repmgr leave it, also on a standby that has been promoted since. */
+    @Test
+    void theSlotOfAnEarlierReplicationIsRemovedFromEachCopy() throws Exception {
+        Node a = new Node("node-a");
+        Node b = new Node("node-b");
+        begin(a);
+        a.set("primary_slot_name = 'earlier'");
+
+        b.follow();
+        assertReplicates(a, b);
+
+        b.set("primary_slot_name = 'earlier'");
+        b.follow();
+        waitFor(a, b);
+        assertThat(b.ask("show primary_slot_name")).startsWith("ark_node_b_");
+
+        kit.remove(a.context());
+        promote(a);
+        assertThat(kit.quickCheck(a.context())).isEqualTo(Health.healthy());
+    }
+
     @Test
     void limitsAreLoweredWithOneSwitchover() throws Exception {
         settings += "max_prepared_transactions = 5\n";

@@ -153,6 +153,17 @@ class ReplicatedRedisTest {
     }
 
     @Test
+    void replicasWithAUserOfTheirOwnKeepItsPassword() throws Exception {
+        begin(AOF + """
+                user replica on >another +psync +replconf +ping
+                masteruser replica
+                masterauth another
+                """);
+
+        assertThat(ask(A, "CLIENT", "LIST", "TYPE", "replica")).contains(" user=replica ");
+    }
+
+    @Test
     void aSynchronousModeIsRefused() throws Exception {
         begin(AOF);
         set.waitFor(1, B);
