@@ -232,12 +232,24 @@ public record LocalResource(
 
     public LocalResource checkFailed(long now, long nextCheck, int enough, String why) {
         var checks = streak.withFailure(sinceChecked(now));
-        return in(
-                now,
-                nextCheck,
-                Message.of(MessageCode.CHECK_FAILED, checks.failures(), enough, Message.unstructured(why)),
-                null,
-                checks);
+        var count = reportedFailures(checks.failures(), enough);
+        var note = Message.of(MessageCode.CHECK_FAILED, count, enough, Message.unstructured(why));
+        return in(now, nextCheck, note, null, checks);
+    }
+
+    /**
+     * The number of failed checks that a warning names. Each new warning is an event, so a long series would push out all other events. If
+     * the policy tolerates more than 100 failures, the number is therefore rounded down to a power of ten from the tenth one on.
+     */
+    public static int reportedFailures(int count, int enough) {
+        if (enough <= 100 || count < 10) {
+            return count;
+        }
+        var rounded = 10;
+        while (rounded <= count / 10) {
+            rounded *= 10;
+        }
+        return rounded;
     }
 
     public long sinceChecked(long now) {

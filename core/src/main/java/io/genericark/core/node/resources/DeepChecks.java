@@ -51,8 +51,9 @@ final class DeepChecks {
     private static LocalResource failed(NodeStep step, Resource resource, LocalResource local, String why) {
         var count = local.deep().failures() + 1;
         var enough = resource.policy().failuresToAct();
+        var reported = LocalResource.reportedFailures(count, enough);
         return count < enough
-                ? found(step, local, count, "deepCheck failed, " + count + " of " + enough + " in a row: " + why)
+                ? found(step, local, count, "deepCheck failed, " + reported + " of " + enough + " in a row: " + why)
                 : found(step, local, count, "").failed(Action.DEEP_CHECK, why);
     }
 
