@@ -31,7 +31,7 @@ record Attributes(List<Entry> entries, Consumer<Pair> undecided) {
         }
 
         String text() {
-            return name + "=" + value;
+            return Passwords.shown(name, value);
         }
     }
 

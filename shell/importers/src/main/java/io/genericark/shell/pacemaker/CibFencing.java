@@ -1,8 +1,8 @@
 package io.genericark.shell.pacemaker;
 
 import static io.genericark.shell.migration.TranslatedResource.BLANK;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.genericark.core.state.FencingSettings;
 import io.genericark.shell.migration.Step;
 import io.genericark.text.WrittenCommand;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,9 @@ import java.util.stream.Collectors;
 record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
     private static final String VCENTER_SECRET = "vcenter";
     private static final String INSTANCE_ID = "i-[0-9a-f]+";
+
+    /** Pacemaker's default for {@code stonith-timeout}. */
+    private static final long DEFAULT_MILLIS = 60_000;
 
     /** Call it when all dependencies are known. */
     void translate() {
@@ -81,7 +85,11 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 .toList();
         all.stream()
                 .filter(device -> !used.contains(device))
+                .filter(device -> !device.hasTwoPlugs())
                 .forEach(device -> leaveOut(device, "a cluster has one fencing kit, and each node one device"));
+        all.stream()
+                .filter(FenceDevice::hasTwoPlugs)
+                .forEach(device -> leaveOut(device, "its plug contradicts its pcmk_host_map"));
         var command = new WrittenCommand("cluster", "set", "fencing", choice.kit()).option("--mode", "before");
         var isReady = switch (choice.kit()) {
             case FenceDevice.EC2 -> ec2(command, used, targets);
@@ -115,8 +123,11 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
         var byNode = new LinkedHashMap<String, Map<String, String>>();
         targets.forEach((node, target) -> {
             var arguments = target.device().arguments(node, target.plug());
+            if (target.device().hasOwnTimeouts() && agentsRanWithoutTimeouts()) {
+                arguments.putIfAbsent("disable_timeout", "true");
+            }
             var id = target.device().element().id();
-            arguments.replaceAll((name, value) -> FenceDevice.isSecret(name, value)
+            arguments.replaceAll((name, value) -> Passwords.isSecret(name, value)
                     ? "secret:"
                             + secrets.computeIfAbsent(
                                     value.equals("lrm://") ? id + name : value, _ -> secret(target.device(), name))
@@ -135,17 +146,10 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
         byNode.values().forEach(own -> own.keySet().removeAll(common.keySet()));
         byNode.forEach((node, own) -> write(command, node + "/", own));
         missing.forEach(node -> command.next().word(node + "/" + BLANK));
-        if (devices.stream().allMatch(this::reboots)) {
+        if (allReboot(devices)) {
             command.next().word("start-again=true");
         }
-        devices.stream()
-                .flatMap(device -> device
-                        .get("pcmk_off_timeout", "pcmk_reboot_timeout", "stonith-timeout")
-                        .or(() -> option("timeout").map(Attributes.Pair::value))
-                        .stream())
-                .flatMapToLong(text -> Interval.millis(text).stream())
-                .max()
-                .ifPresent(millis -> command.next().word("timeout=" + Interval.text(millis)));
+        timeout(command, devices);
 
         var line = line(devices);
         var agent = devices.getFirst().kit().orElseThrow().replace(':', '_');
@@ -155,6 +159,34 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
             cib.draft.holdAll(line, "Add the fence device of each node to cluster set fencing: docs/guides/fencing.md");
         }
         return secrets.isEmpty() && missing.isEmpty() && !targets.isEmpty();
+    }
+
+    /** Since Pacemaker 2.0, the agents notice who calls them, and leave the time limit to the caller. */
+    private boolean agentsRanWithoutTimeouts() {
+        return cib.options
+                .get("dc-version")
+                .filter(version -> version.matches("[2-9]\\..*"))
+                .isPresent();
+    }
+
+    /** The longest time that a device had. An attempt must not end before it. */
+    private void timeout(WrittenCommand command, List<FenceDevice> devices) {
+        var given = devices.stream()
+                .map(device -> device.get("pcmk_off_timeout", "pcmk_reboot_timeout", "stonith-timeout")
+                        .or(() -> option("timeout").map(Attributes.Pair::value)))
+                .map(text -> Interval.millis(text.orElse("")))
+                .toList();
+        if (given.stream().allMatch(OptionalLong::isEmpty)) {
+            return;
+        }
+        var longest = given.stream()
+                .mapToLong(millis -> millis.orElse(DEFAULT_MILLIS))
+                .max()
+                .orElseThrow();
+        command.next().word("timeout=" + Interval.text(longest));
+        if (longest > FencingSettings.TIMEOUT_MILLIS) {
+            command.option("--attempt", Interval.text(longest));
+        }
     }
 
     private String secret(FenceDevice device, String parameter) {
@@ -185,7 +217,7 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
                 target.device().get("region").ifPresent(region -> command.word(node + "/region=" + region));
             }
         }
-        if (devices.stream().allMatch(this::reboots)) {
+        if (allReboot(devices)) {
             command.next().word("start-again=true");
         }
         if (devices.stream()
@@ -240,6 +272,11 @@ record CibFencing(Cib cib, CibNodes nodes, CibResources resources) {
             login.add("port=" + device.get("ipport").orElse("443"));
         }
         return login;
+    }
+
+    /** Reads the action of every device. */
+    private boolean allReboot(List<FenceDevice> devices) {
+        return !devices.stream().map(this::reboots).toList().contains(false);
     }
 
     private boolean reboots(FenceDevice device) {

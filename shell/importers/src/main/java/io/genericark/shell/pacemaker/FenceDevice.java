@@ -31,9 +31,6 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
     private static final Pattern OF_ONE_MACHINE = Pattern.compile(
             "external/ipmi|fence_(ipmilan\\w*|ilo[2-5]?(_ssh|_mp)?|idrac|drac5?|imm|redfish|amt\\w*|rsa|rsb|alom|openbmc)");
 
-    private static final Pattern SECRET =
-            Pattern.compile("(?i).*(passw(or)?d|passphrase|secret(_?key)?|token|api_?key|access_key|community)");
-
     /** The agent's parameters that the kit or the cluster sets. */
     private static final Set<String> NOT_PASSED = Set.of("action", "option", "plug", "port", "nodename");
 
@@ -66,16 +63,18 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
 
     /** The name by which the device knows each node that it can fence. A device that names no nodes is asked for each of them. */
     Map<String, String> plugs(CibNodes nodes) {
+        if (hasTwoPlugs()) {
+            return Map.of();
+        }
         var plugs = new LinkedHashMap<String, String>();
         var plug = plug();
-        var map = words(get("pcmk_host_map"), "(?<!\\\\)[;\\s]+");
+        var map = hostMap();
         var list = words(
                 type.equals(EXTERNAL_IPMI) ? get("pcmk_host_list", "hostname") : get("pcmk_host_list"), "[,;\\s]+");
         get("pcmk_host_check"); // how Pacemaker found these nodes
         for (var entry : map) {
-            var parts = entry.split("[:=]", 2);
-            if (parts.length == 2) {
-                nodes.named(parts[0]).ifPresent(node -> plugs.putIfAbsent(node, parts[1].replace("\\", "")));
+            if (!entry.getValue().isEmpty()) {
+                nodes.named(entry.getKey()).ifPresent(node -> plugs.putIfAbsent(node, entry.getValue()));
             }
         }
         var listed = list.isEmpty() && map.isEmpty()
@@ -86,6 +85,27 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
             listed.forEach(node -> plugs.putIfAbsent(node, plug.orElse(nodes.uname(node))));
         }
         return isOfOneMachine() && plugs.size() > 1 ? Map.of() : plugs;
+    }
+
+    /** With both a plug and another name in the map, Pacemaker passes only the plug or both, depending on its version. */
+    boolean hasTwoPlugs() {
+        return plug().filter(plug -> hostMap().stream()
+                        .map(Map.Entry::getValue)
+                        .anyMatch(mapped -> !mapped.isEmpty() && !mapped.equals(plug)))
+                .isPresent();
+    }
+
+    /** Hosts with their plugs. An entry that names no plug has an empty one. */
+    private List<Map.Entry<String, String>> hostMap() {
+        return words(get("pcmk_host_map"), "(?<!\\\\)[;\\s]+").stream()
+                .map(entry -> entry.split("[:=]", 2))
+                .map(parts -> Map.entry(parts[0], parts.length == 2 ? parts[1].replace("\\", "") : ""))
+                .toList();
+    }
+
+    /** Whether it has the timeouts that the library of the standard agents gives them. */
+    boolean hasOwnTimeouts() {
+        return !type.equals(EXTERNAL_IPMI) && !type.matches("fence_(xvm|virt)");
     }
 
     /** Old configurations have {@code dynamic} for the plug of whichever node is fenced. */
@@ -129,11 +149,6 @@ record FenceDevice(XmlElement element, String type, Attributes parameters) {
             arguments.put(isToldNoNode ? "plug" : get("pcmk_host_argument").orElse("plug"), plug);
         }
         return arguments;
-    }
-
-    /** {@code lrm://} is what cibsecret leaves in place of a value. */
-    static boolean isSecret(String name, String value) {
-        return SECRET.matcher(name).matches() || value.equals("lrm://");
     }
 
     private static List<String> words(Optional<String> text, String separator) {

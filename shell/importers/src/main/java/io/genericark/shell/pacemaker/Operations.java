@@ -117,7 +117,7 @@ final class Operations {
         for (var operation : operations) {
             if (isMonitorOfOwner(operation)) {
                 monitors.add(operation);
-            } else if (operation.name().matches("monitor|promote|demote|notify")) {
+            } else if (operation.name().matches("monitor|promote|demote|notify") || isOnlyATimeout(operation)) {
                 partOfAnother(operation);
             } else if (!operation.equals(start) && !operation.equals(stop)) {
                 leaveOut(operation, "operation " + operation.name() + " of " + into.tag);
@@ -141,6 +141,12 @@ final class Operations {
                 cib.remark(operation.line(), "start-delay of the operation " + operation.name() + " of " + into.tag);
             }
         }
+    }
+
+    /** pcs copies these from the agent's meta-data. They run only on request, or with {@code allow-migrate}, which is reported. */
+    private static boolean isOnlyATimeout(Operation operation) {
+        return operation.name().matches("migrate_(to|from)|reload(-agent)?|methods")
+                && Interval.millis(operation.get("interval")).orElse(0) == 0;
     }
 
     // ---- checks ---------------------------------------------------------------------------------------------------

@@ -12,6 +12,9 @@ import io.genericark.shell.migration.UnreadableConfigurationException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Standard fence agents become kits, with their host maps and as much of their levels as one device for each node allows. */
 class CibFencingTest {
@@ -117,5 +120,72 @@ class CibFencingTest {
                 .asString()
                 .contains("ark.guard.watchdog");
         assertThat(translation.held()).hasSize(1);
+    }
+
+    private static Translation withSwitches(String options, String ofA, String ofB)
+            throws UnreadableConfigurationException {
+        return Cibs.translate(cib(2, options, WEB + device("a", "fence_apc", ofA) + device("b", "fence_apc", ofB), ""));
+    }
+
+    /** Pacemaker ignores the map then, or passes both names, depending on its version. */
+    @ParameterizedTest
+    @ValueSource(strings = {"pcmk_host_map=node-a:1 port=5", "pcmk_host_map=node-a:1 plug=5"})
+    void aPlugThatContradictsTheHostMapIsNotGuessed(String ofA) throws Exception {
+        var translation = withSwitches("", ofA, "pcmk_host_map=node-b:2 plug=2");
+
+        assertThat(translation.incomplete().getFirst()).contains("node-a/...", "node-b/plug=2");
+        assertThat(translation.held()).hasSize(1);
+        assertThat(translation.remarks())
+                .extracting(Remark::text)
+                .contains("fence device a: its plug contradicts its pcmk_host_map");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hexadecimal_kg", "snmp_priv_passwd", "ssh_pass", "pwd", "client_secret"})
+    void noKindOfPasswordIsWritten(String name) throws Exception {
+        var pair = name + "=not-a-secret";
+        var misplaced = device("f", "fence_virsh", pair)
+                .replace("</primitive>", Cibs.set("meta_attributes", "f", pair) + "</primitive>");
+
+        var translation = Cibs.translate(cib(2, pair, WEB + misplaced, ""));
+
+        assertThat(translation.incomplete().getFirst()).contains(name + "=secret:f");
+        assertThat(translation.toString()).doesNotContain("not-a-secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dc-version=2.1.5-a3f44794f94, ip=s, disable_timeout=true",
+        "dc-version=2.1.5-a3f44794f94, disable_timeout=false, disable_timeout=false",
+        "dc-version=1.1.23-9acf116022, ip=s, ''"
+    })
+    void anAgentHasNoTimeoutsOfItsOwnSincePacemaker2(String options, String parameter, String expected)
+            throws Exception {
+        var commands = Cibs.translate(cib(2, options, WEB + device("f", "fence_virsh", parameter), ""))
+                .commands();
+
+        assertThat(String.join(" ", commands).split("\\s+", -1))
+                .filteredOn(word -> word.startsWith("disable_timeout"))
+                .containsExactly(expected.isEmpty() ? new String[0] : new String[] {expected});
+    }
+
+    @Test
+    void noDeviceHasLessTimeThanItHad() throws Exception {
+        var ofB = "pcmk_host_list=node-b";
+
+        assertThat(withSwitches("", "pcmk_host_list=node-a pcmk_reboot_timeout=15", ofB)
+                        .commands())
+                .anyMatch(command -> command.endsWith("timeout=60s"));
+        assertThat(withSwitches("", "pcmk_host_list=node-a pcmk_reboot_timeout=900", ofB)
+                        .commands())
+                .anyMatch(command -> command.endsWith("timeout=900s --attempt 900s"));
+    }
+
+    @Test
+    void theActionOfEachDeviceIsTranslated() throws Exception {
+        var translation = withSwitches("", "pcmk_host_list=node-a action=off", "pcmk_host_list=node-b action=off");
+
+        assertThat(translation.commands()).noneMatch(command -> command.contains("start-again"));
+        assertThat(translation.remarks()).extracting(Remark::text).noneMatch(text -> text.contains("action"));
     }
 }

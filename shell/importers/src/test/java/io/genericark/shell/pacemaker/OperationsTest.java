@@ -99,4 +99,19 @@ class OperationsTest {
                 .contains("parameter target_role of shop", "parameter allow-migrate of shop");
         assertThat(translation.held()).isEmpty();
     }
+
+    /** pcs copies them from the agent's meta-data into every resource. */
+    @ParameterizedTest
+    @ValueSource(strings = {"migrate_to", "migrate_from", "reload", "reload-agent", "methods"})
+    void theTimeoutOfAnOperationThatNeverRunsHereIsNoDifference(String name) throws Exception {
+        var operations = "<op id='a' name='monitor' interval='10s'/><op id='b' name='" + name
+                + "' interval='0s' timeout='20s'/>";
+
+        assertThat(translate("", operations).remarks())
+                .extracting(Remark::text)
+                .noneMatch(text -> text.contains(name) || text.contains("timeout"));
+        assertThat(translate("", operations.replace("'0s'", "'1h'")).remarks())
+                .extracting(Remark::text)
+                .contains("operation " + name + " of shop");
+    }
 }
