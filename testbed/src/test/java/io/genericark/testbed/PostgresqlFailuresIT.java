@@ -182,7 +182,10 @@ class PostgresqlFailuresIT extends DatabaseFailures<ReplicatedPostgresql, Postgr
                         servers.place(A) + " application_name=" + name)
                 .start();
         try {
-            awaitAnswer(cluster.node(C), "status", "error", "acknowledges commits in place of a replica");
+            eventually()
+                    .untilAsserted(() -> assertThat(cluster.node(C).ark("status", "-o", "json"))
+                            .containsPattern(
+                                    "(?i)\"severity\": ?\"error\"[^}]*acknowledges commits in place of a replica"));
             eventually()
                     .until(() -> CopyStatus.of(database.state(), PG).stream()
                             .allMatch(copy -> copy.node().equals(A) || copy.state() == DataState.OUTDATED));
