@@ -1,7 +1,5 @@
 package io.genericark.shell.pacemaker;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
