@@ -13,6 +13,7 @@ import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
 import io.genericark.text.TextFile;
 import io.genericark.text.UnknownEncodingException;
+import io.genericark.tls.DefaultTls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -45,6 +46,7 @@ public final class ArkMain {
             Runtime.getRuntime().halt(Machine.exitCode(code.getAsInt()));
         }
         SystemErrors.untranslate();
+        DefaultTls.install();
         System.exit(Machine.exitCode(run(words)));
     }
 

@@ -135,13 +135,14 @@ class ArchitectureTest {
                 "durable   | process        | it keeps bytes safe, whatever they mean",
                 "text      |                | it reads what people have written, whatever it is about",
                 "http      |                | it sends requests, whatever they ask",
+                "tls       | process        | it checks certificates, whoever connects",
                 "keys      | process text   | it proves who may speak, whatever is said",
                 "config    | core keys messages process text store.objects | it yields the core's own Timing and ids, checks the key file,"
                         + " reads the address of the store, and words its problems in each language",
                 "heartbeat | keys           | it carries datagrams; whether one is acknowledged is decided in the core",
                 "consensus | keys process store.voter | it orders bytes; what they decide is the core's business",
                 "store.aws | core http      | it calls AWS, whatever for",
-                "store.s3  | core store http | it keeps bytes in S3, whatever they mean",
+                "store.s3  | core store http tls | it keeps bytes in S3, whatever they mean",
                 "store.directory | core store | it keeps bytes in files, whatever they mean",
                 "history   | core codec durable | it keeps what the core has derived",
                 "timing    | core durable   | it measures and advises, and changes nothing",
@@ -149,11 +150,11 @@ class ArchitectureTest {
                 "messages  | core           | it numbers and translates texts, whoever shows them",
                 "guard     | process release | it must hold when all else is broken: it knows processes and deadlines",
                 "kitclient | process release durable text | it talks to a kit-host, and runs no kit itself",
-                "kithost   | kitclient process release durable text | kits run where nothing is decided: it knows kits,"
+                "kithost   | kitclient process release durable text tls | kits run where nothing is decided: it knows kits,"
                         + " child processes and files",
-                "alertsender | alert aws config core http kitclient.secrets messages process | it delivers what is in the outbox",
+                "alertsender | alert aws config core http kitclient.secrets messages process tls | it delivers what is in the outbox",
                 "shell     | admin alert alertsender audit authoring aws build codec config core durable keys"
-                        + " kitclient logging messages process rehearsal store text timing | it reaches a node only by the admin"
+                        + " kitclient logging messages process rehearsal store text timing tls | it reaches a node only by the admin"
                         + " socket, and a kit only in a kit-host",
             })
     void aPackageKnowsOnlyWhatItNeeds(String name, @Nullable String allowed, String why) {

@@ -5,6 +5,7 @@ import io.genericark.alert.Outbox;
 import io.genericark.config.ConfigRefusedException;
 import io.genericark.process.JavaOptions;
 import io.genericark.process.SystemErrors;
+import io.genericark.tls.DefaultTls;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class AlertSender {
     public static void main(String[] args) {
         JavaOptions.restore();
         SystemErrors.untranslate();
+        DefaultTls.install();
         var code = 1;
         try {
             run(new Outbox(Path.of(args[0])), Path.of(args[1]), Long.parseLong(args[2]));

@@ -3,6 +3,7 @@ package io.genericark.alertsender;
 import io.genericark.alert.Alert;
 import io.genericark.alert.Destination;
 import io.genericark.kitclient.secrets.Masking;
+import io.genericark.tls.UntrustedServerException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -86,7 +87,9 @@ public final class Delivery {
     }
 
     private static String reason(Throwable failure) {
-        var text = failure.getMessage();
+        var text = UntrustedServerException.behind(failure)
+                .map(untrusted -> "TLS: " + untrusted.getMessage())
+                .orElse(failure.getMessage());
         return text == null || text.isBlank() ? failure.getClass().getSimpleName() : text;
     }
 }

@@ -16,6 +16,7 @@ import io.genericark.process.SystemErrors;
 import io.genericark.process.linux.ControlGroupObstacle;
 import io.genericark.release.ReleaseCommand;
 import io.genericark.release.ReleaseLock;
+import io.genericark.tls.DefaultTls;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -46,6 +47,7 @@ public final class KitHostMain {
     public static void main(String[] args) throws IOException {
         JavaOptions.restore();
         SystemErrors.untranslate();
+        DefaultTls.install();
         if (args.length != 2) {
             System.err.println("the kit-host is started by a node, not by hand. Next: ark agent");
             halt(HostExit.BAD_ARGUMENTS);

@@ -16,6 +16,7 @@ import io.genericark.process.SystemErrors;
 import io.genericark.systemd.OwnUnit;
 import io.genericark.systemd.ServiceManager;
 import io.genericark.systemd.Systemctl;
+import io.genericark.tls.DefaultTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,7 @@ public final class AgentMain implements Callable<Integer> {
     public static void main(String[] args) throws IOException {
         var agent = new AgentMain(ServiceManager.ofThisProcess(), AgentService.connect());
         SystemErrors.untranslate();
+        DefaultTls.install();
         var own =
                 args.length > 0 && args[0].equals("agent") ? java.util.Arrays.copyOfRange(args, 1, args.length) : args;
         var exit = new CommandLine(agent)

@@ -3,6 +3,7 @@ package io.genericark.store.s3;
 import io.genericark.core.Diagnostic;
 import io.genericark.store.aws.Credentials;
 import io.genericark.store.aws.Partition;
+import io.genericark.tls.UntrustedServerException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
@@ -51,6 +52,14 @@ final class S3Problems {
     }
 
     Diagnostic unanswered(String method, IOException failure) {
+        Optional<UntrustedServerException> untrusted = UntrustedServerException.behind(failure);
+        if (untrusted.isPresent()) {
+            return problem(
+                    method,
+                    "TLS: " + untrusted.get().getMessage(),
+                    "check the name and the dates in the server's certificate, and add its authority to this machine with"
+                            + " update-ca-certificates or update-ca-trust");
+        }
         if (failure instanceof SSLException) {
             return problem(
                     method, "TLS: " + failure.getMessage(), "check the endpoint and the certificates that Java trusts");
