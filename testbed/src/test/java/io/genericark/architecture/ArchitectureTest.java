@@ -141,7 +141,7 @@ class ArchitectureTest {
                         + " reads the address of the store, and words its problems in each language",
                 "heartbeat | keys           | it carries datagrams; whether one is acknowledged is decided in the core",
                 "consensus | keys process store.voter | it orders bytes; what they decide is the core's business",
-                "store.aws | core http      | it calls AWS, whatever for",
+                "store.aws | core http process text | it calls AWS, whatever for",
                 "store.s3  | core store http tls | it keeps bytes in S3, whatever they mean",
                 "store.directory | core store | it keeps bytes in files, whatever they mean",
                 "history   | core codec durable | it keeps what the core has derived",

@@ -11,7 +11,7 @@ import java.util.function.Function;
  *
  * @param host the name of this machine
  */
-public record Interview(Questions questions, MachineAddresses here, String host) {
+public record Interview(Questions questions, MachineAddresses here, String host, Place place) {
     private static final String WITNESS = " witness";
 
     public ClusterSettings cluster() {
@@ -79,9 +79,9 @@ public record Interview(Questions questions, MachineAddresses here, String host)
                 text -> text.isEmpty() ? cluster : withStore(cluster, text));
     }
 
-    private static ClusterSettings withStore(ClusterSettings cluster, String text) {
+    private ClusterSettings withStore(ClusterSettings cluster, String text) {
         var all = cluster.withStore(text);
-        StoreCheck.problem(all, StoreCheck.Expected.NOTHING).ifPresent(Interview::refuse);
+        StoreCheck.problem(all, place, StoreCheck.Expected.NOTHING).ifPresent(Interview::refuse);
         return all;
     }
 

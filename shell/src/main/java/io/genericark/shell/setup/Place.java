@@ -54,6 +54,10 @@ public record Place(Path directory, Kind kind) {
         return directory.resolve("cluster.key");
     }
 
+    public Path secretsDir() {
+        return directory.resolve("secrets");
+    }
+
     /** For the other nodes. */
     public Path joinFile() {
         return directory.resolve("join.conf");

@@ -19,7 +19,10 @@ public final class Readiness {
             problems.removeIf(problem -> problem.severity() != Severity.ERROR); // the first node has shown them
         }
         if (problems.stream().noneMatch(problem -> problem.severity() == Severity.ERROR)) {
-            StoreCheck.problem(plan.cluster(), plan.origin() == Origin.GIVEN ? Expected.NOTHING : Expected.ANY)
+            StoreCheck.problem(
+                            plan.cluster(),
+                            plan.place(),
+                            plan.origin() == Origin.GIVEN ? Expected.NOTHING : Expected.ANY)
                     .ifPresent(problems::add);
             problems.addAll(MachineCheck.ports(plan.self()));
             MachineCheck.clock().or(MachineCheck::clockAtBoot).ifPresent(problems::add);

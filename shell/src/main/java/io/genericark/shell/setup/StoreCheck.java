@@ -41,8 +41,8 @@ public final class StoreCheck {
      *
      * @throws IllegalArgumentException when its place cannot be read; the message says why
      */
-    static Optional<Diagnostic> problem(ClusterSettings cluster, Expected expected) {
-        return cluster.store().flatMap(text -> problem(parse(text), expected));
+    static Optional<Diagnostic> problem(ClusterSettings cluster, Place node, Expected expected) {
+        return cluster.store().flatMap(text -> problem(parse(text), node, expected));
     }
 
     static StoreAddress parse(String text) {
@@ -53,15 +53,18 @@ public final class StoreCheck {
         }
     }
 
-    private static Optional<Diagnostic> problem(StoreAddress place, Expected expected) {
+    private static Optional<Diagnostic> problem(StoreAddress place, Place node, Expected expected) {
         return switch (place) {
-            case StoreAddress.InDirectory shared -> reading(shared, expected).or(() -> writing(shared.directory()));
-            case StoreAddress.InS3 s3 -> s3.object().endpoint().isPresent() ? reading(s3, expected) : Optional.empty();
+            case StoreAddress.InDirectory shared ->
+                reading(shared, node, expected).or(() -> writing(shared.directory()));
+            case StoreAddress.InS3 s3 ->
+                s3.object().endpoint().isPresent() ? reading(s3, node, expected) : Optional.empty();
         };
     }
 
-    private static Optional<Diagnostic> reading(StoreAddress place, Expected expected) {
-        try (var object = SharedObjects.open(place, AwsEnvironment::ofThisProcess, WITHIN)) {
+    private static Optional<Diagnostic> reading(StoreAddress place, Place node, Expected expected) {
+        try (var object = SharedObjects.open(
+                place, () -> AwsEnvironment.ofThisProcess().withSecrets(node.secretsDir()), WITHIN)) {
             return switch (object.read()) {
                 case ReadAnswer.Unreachable unreachable -> Optional.of(unreachable.problem());
                 case ReadAnswer.Missing _ -> Optional.empty();

@@ -51,7 +51,7 @@ class InterviewTest {
     }
 
     private static ClusterSettings nodes(Script script) {
-        var interview = new Interview(script, HERE, "node-a.example.com");
+        var interview = new Interview(script, HERE, "node-a.example.com", Place.MACHINE);
         var cluster = interview.nodes(interview.cluster(), Ports.DEFAULT);
         assertThat(script.answers()).isEmpty();
         return cluster;
@@ -134,11 +134,12 @@ class InterviewTest {
     @Test
     void theTimingIsAskedForUnlessItIsDecidedAlready() {
         var three = nodes(new Script(ENTER, ENTER, ENTER, "node-b=10.0.0.12", "node-c=10.0.0.13", ENTER));
-        var wan = new Interview(new Script("slow", "wan"), HERE, "node-a").timing(three);
+        var wan = new Interview(new Script("slow", "wan"), HERE, "node-a", Place.MACHINE).timing(three);
 
         assertThat(wan.text()).contains("ark.timing.profile = wan");
-        assertThat(new Interview(new Script(ENTER), HERE, "node-a").timing(three))
+        assertThat(new Interview(new Script(ENTER), HERE, "node-a", Place.MACHINE).timing(three))
                 .isEqualTo(three);
-        assertThat(new Interview(new Script(), HERE, "node-a").timing(wan)).isEqualTo(wan);
+        assertThat(new Interview(new Script(), HERE, "node-a", Place.MACHINE).timing(wan))
+                .isEqualTo(wan);
     }
 }

@@ -125,7 +125,7 @@ public final class ClusterBootstrap implements AutoCloseable {
                 .map(address -> new FoundingStore(
                         settings.self(),
                         founders,
-                        () -> NodeStore.open(address),
+                        () -> NodeStore.open(address, settings),
                         settings.keys(),
                         surroundings.bootNanos(),
                         Thread::startVirtualThread));

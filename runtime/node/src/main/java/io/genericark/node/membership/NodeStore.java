@@ -103,8 +103,9 @@ final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     /** Opens the object without a request to it. */
-    static SharedObject open(StoreAddress address) {
-        return SharedObjects.open(address, AwsEnvironment::ofThisProcess, ANSWER_WITHIN);
+    static SharedObject open(StoreAddress address, NodeSettings settings) {
+        return SharedObjects.open(
+                address, () -> AwsEnvironment.ofThisProcess().withSecrets(settings.secretsDir()), ANSWER_WITHIN);
     }
 
     /** Reads an address that does not come from the configuration file. */
@@ -171,7 +172,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
     private synchronized StoreSession begin(String key, UUID name, StoreAddress address) {
         var user = new LoopAsStoreUser(name, () -> key.equals(FIRST) ? firstId : key, post, history, peers);
         var begun = new StoreSession(
-                new InterruptibleObject(open(address), cut::isActive),
+                new InterruptibleObject(open(address, settings), cut::isActive),
                 settings.keys(),
                 StoreSettings.of(name, settings.self()),
                 bootNanos,
@@ -281,7 +282,7 @@ final class NodeStore implements Ports.Store, AutoCloseable {
     }
 
     private Optional<Diagnostic> missing(StoreChange chosen) {
-        try (var object = open(preferred(chosen.address()))) {
+        try (var object = open(preferred(chosen.address()), settings)) {
             return object.read() instanceof ReadAnswer.Missing
                     ? Optional.of(Diagnostic.error(
                             "the object that was made there is not visible on " + settings.self(),

@@ -134,7 +134,7 @@ final class StoreMaker {
     }
 
     private Optional<Diagnostic> make(StoreAddress address, UUID id, Optional<NewStore.Unusable> replaced) {
-        try (var object = NodeStore.open(address)) {
+        try (var object = NodeStore.open(address, settings)) {
             return NewStore.make(object, settings.keys(), id, replaced).or(() -> ConditionCheck.problem(object));
         }
     }

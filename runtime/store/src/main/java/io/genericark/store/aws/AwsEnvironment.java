@@ -13,8 +13,21 @@ import java.util.Optional;
 /**
  * Where a process finds its settings for AWS: environment variables, the files below the home directory, the metadata service behind
  * {@code http}.
+ *
+ * @param keysFile where the store's own keys are, if that file exists
  */
-public record AwsEnvironment(Map<String, String> variables, Path home, InstantSource clock, Http http) {
+public record AwsEnvironment(
+        Map<String, String> variables, Path home, InstantSource clock, Http http, Optional<Path> keysFile) {
+
+    /** Without the secrets of a node. */
+    public AwsEnvironment(Map<String, String> variables, Path home, InstantSource clock, Http http) {
+        this(variables, home, clock, http, Optional.empty());
+    }
+
+    /** For the store of a node whose secrets are in this directory. */
+    public AwsEnvironment withSecrets(Path directory) {
+        return new AwsEnvironment(variables, home, clock, http, Optional.of(directory.resolve(KeysFile.NAME)));
+    }
 
     /** That of this process. Not for tests: without other settings it leads to the real metadata service and to AWS. */
     public static AwsEnvironment ofThisProcess() {

@@ -1,31 +1,44 @@
 package io.genericark.store.aws;
 
+import io.genericark.core.Diagnostic;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Looks for credentials where the AWS SDKs do, in their order: environment variables, the profile, the container's role, the instance's
- * role. Blocks for some seconds at most.
+ * Looks for credentials in the {@link KeysFile}, and then where the AWS SDKs do, in their order: environment variables, the profile, the
+ * container's role, the instance's role. Thread-safe.
  */
 final class CredentialSearch {
     private static final String DEFAULT_PROFILE = "default";
+    private static final String KEY = "aws_access_key_id";
+    private static final String PROCESS = "credential_process";
 
     /** Settings with which the SDKs would call further services. */
-    private static final List<String> NOT_READ =
-            List.of("role_arn", "credential_process", "sso_session", "sso_start_url");
+    private static final List<String> NOT_READ = List.of("role_arn", "sso_session", "sso_start_url");
 
     private final AwsEnvironment environment;
     private final Optional<String> profile;
+    private final CredentialProcess process;
 
     /** With a profile, only that one is used. */
     CredentialSearch(AwsEnvironment environment, Optional<String> profile) {
         this.environment = environment;
         this.profile = profile;
+        this.process = new CredentialProcess(environment.clock(), CredentialProcess.LIMIT);
     }
 
-    Credentials find() throws AwsAccessException, InterruptedException {
+    /** Blocks for some seconds at most, or for {@code patience} if a program gives the credentials. */
+    Credentials find(Duration patience) throws AwsAccessException, InterruptedException {
         if (profile.isPresent()) {
-            return ofProfile(profile.get());
+            return ofProfile(profile.get(), patience);
+        }
+        Optional<Credentials> own = ofKeysFile(patience);
+        if (own.isPresent()) {
+            return own.get();
         }
         if (environment.variable("AWS_ACCESS_KEY_ID").isPresent()) {
             return ofVariables();
@@ -37,10 +50,44 @@ final class CredentialSearch {
         }
         Optional<String> named = environment.variable("AWS_PROFILE");
         if (named.isPresent() || hasDefaultProfile()) {
-            return ofProfile(named.orElse(DEFAULT_PROFILE));
+            return ofProfile(named.orElse(DEFAULT_PROFILE), patience);
         }
         Optional<Credentials> container = ContainerCredentials.find(environment);
-        return container.isPresent() ? container.get() : new InstanceMetadata(environment).credentials();
+        return container.isPresent() ? container.get() : ofInstance();
+    }
+
+    private Optional<Credentials> ofKeysFile(Duration patience) throws AwsAccessException, InterruptedException {
+        if (environment.keysFile().isEmpty()) {
+            return Optional.empty();
+        }
+        Path file = environment.keysFile().get();
+        Optional<Map<String, String>> settings = KeysFile.read(file);
+        if (settings.isEmpty()) {
+            return Optional.empty();
+        }
+        Function<String, Optional<String>> setting =
+                name -> Optional.ofNullable(settings.get().get(name)).filter(value -> !value.isEmpty());
+        return Optional.of(of(setting, file.toString(), patience)
+                .orElseThrow(() -> AwsAccessException.noCredentials(
+                        "there are no keys in " + file,
+                        "write the lines aws_access_key_id=KEY and aws_secret_access_key=SECRET into " + file
+                                + ", with mode 0600")));
+    }
+
+    /** The last source, so its failure says where keys belong. */
+    private Credentials ofInstance() throws AwsAccessException, InterruptedException {
+        try {
+            return new InstanceMetadata(environment).credentials();
+        } catch (AwsAccessException e) {
+            Path file = environment.keysFile().orElseThrow(() -> e);
+            throw new AwsAccessException(
+                    Diagnostic.error(
+                            "the store has no keys in " + file + ", and none from an EC2 instance role",
+                            e.problem().why(),
+                            "write the lines aws_access_key_id=KEY and aws_secret_access_key=SECRET into " + file
+                                    + ", with mode 0600; on EC2, attach a role and enable IMDSv2 instead"),
+                    e);
+        }
     }
 
     private Credentials ofVariables() throws AwsAccessException {
@@ -59,26 +106,42 @@ final class CredentialSearch {
     /** A default profile may also be there for the region only. */
     private boolean hasDefaultProfile() throws AwsAccessException {
         Profiles profiles = Profiles.read(environment);
-        return profiles.find(DEFAULT_PROFILE, "aws_access_key_id").isPresent()
+        return profiles.find(DEFAULT_PROFILE, KEY).isPresent()
+                || profiles.find(DEFAULT_PROFILE, PROCESS).isPresent()
                 || NOT_READ.stream()
                         .anyMatch(name -> profiles.find(DEFAULT_PROFILE, name).isPresent());
     }
 
-    private Credentials ofProfile(String name) throws AwsAccessException {
+    private Credentials ofProfile(String name, Duration patience) throws AwsAccessException, InterruptedException {
         Profiles profiles = Profiles.read(environment);
-        String origin = "the profile " + name + " in " + profiles.credentialsFile();
-        Optional<String> key = profiles.find(name, "aws_access_key_id");
-        Optional<String> secret = profiles.find(name, "aws_secret_access_key");
+        Function<String, Optional<String>> setting = key -> profiles.find(name, key);
+        String origin = "the profile " + name + " in " + profiles.fileWith(name, KEY, PROCESS);
+        return of(setting, origin, patience)
+                .orElseThrow(() -> AwsAccessException.noCredentials(
+                        notRead(setting)
+                                .map(key ->
+                                        "the profile " + name + " uses " + key + ", which Generic ARK does not read")
+                                .orElse("there are no keys in " + origin),
+                        "write aws_access_key_id and aws_secret_access_key into it, or use the role of the instance"));
+    }
+
+    /** Empty if the settings name no keys and no program, or want more than the program's keys. */
+    private Optional<Credentials> of(Function<String, Optional<String>> setting, String origin, Duration patience)
+            throws AwsAccessException, InterruptedException {
+        Optional<String> key = setting.apply(KEY);
+        Optional<String> secret = setting.apply("aws_secret_access_key");
         if (key.isPresent() && secret.isPresent()) {
-            return new Credentials(
-                    key.get(), secret.get(), profiles.find(name, "aws_session_token"), Optional.empty(), origin);
+            return Optional.of(new Credentials(
+                            key.get(), secret.get(), setting.apply("aws_session_token"), Optional.empty(), origin))
+                    .filter(Credentials::fitInHeaders);
         }
-        Optional<String> notRead = NOT_READ.stream()
-                .filter(setting -> profiles.find(name, setting).isPresent())
-                .findFirst();
-        throw AwsAccessException.noCredentials(
-                notRead.map(setting -> "the profile " + name + " uses " + setting + ", which Generic ARK does not read")
-                        .orElse("there are no keys in " + origin),
-                "write aws_access_key_id and aws_secret_access_key into it, or use the role of the instance");
+        Optional<String> command = setting.apply(PROCESS);
+        return command.isPresent() && setting.apply("role_arn").isEmpty()
+                ? Optional.of(process.credentials(command.get(), origin, patience))
+                : Optional.empty();
+    }
+
+    private static Optional<String> notRead(Function<String, Optional<String>> setting) {
+        return NOT_READ.stream().filter(name -> setting.apply(name).isPresent()).findFirst();
     }
 }

@@ -15,6 +15,11 @@ public record Credentials(
         Optional<Instant> expiration,
         String origin) {
 
+    /** The HTTP client refuses other characters, with a message that quotes them. */
+    boolean fitInHeaders() {
+        return (accessKeyId + sessionToken.orElse("")).chars().allMatch(each -> each >= ' ' && each <= '~');
+    }
+
     /** Without the secrets. */
     @Override
     public String toString() {

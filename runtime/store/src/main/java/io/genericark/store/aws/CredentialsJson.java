@@ -8,7 +8,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Temporary credentials as the metadata services of instances and containers send them. */
+/** Credentials as the metadata services of instances and containers send them, and as programs print them. */
 final class CredentialsJson {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -37,8 +37,29 @@ final class CredentialsJson {
         }
     }
 
+    /** Empty if it is not version 1 of the output of {@code credential_process}. Keys without an expiration last for ever. */
+    static Optional<Credentials> ofProcess(String json, String origin) {
+        try {
+            JsonNode root = JSON.readTree(json);
+            String expiration = text(root, "Expiration");
+            Credentials found = new Credentials(
+                    text(root, "AccessKeyId"),
+                    text(root, "SecretAccessKey"),
+                    Optional.of(text(root, "SessionToken")).filter(token -> !token.isEmpty()),
+                    Optional.of(expiration.isEmpty() ? Instant.MAX : Instant.parse(expiration)),
+                    origin);
+            boolean isUsable = text(root, "Version").equals("1")
+                    && !found.accessKeyId().isEmpty()
+                    && !found.secretAccessKey().isEmpty()
+                    && found.fitInHeaders();
+            return isUsable ? Optional.of(found) : Optional.empty();
+        } catch (JacksonException | DateTimeException e) {
+            return Optional.empty(); // their messages quote the output
+        }
+    }
+
     private static String text(JsonNode root, String name) {
-        return root.path(name).asString("");
+        return root.hasNonNull(name) ? root.path(name).asString("") : "";
     }
 
     private static AwsAccessException unusable(String origin, String why) {

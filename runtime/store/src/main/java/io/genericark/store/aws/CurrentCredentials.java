@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The credentials in use. They are renewed in the background after half of their life, so only the first call waits for a metadata service.
+ * The credentials in use. They are renewed in the background after half of their life, so only the first call waits for a metadata service
+ * or a program. Keys from a file are read again every minute.
  * While that service is away, the old ones are still given out: AWS may accept them longer than they say. Thread-safe.
  */
 public final class CurrentCredentials {
@@ -20,6 +21,9 @@ public final class CurrentCredentials {
 
     /** AWS has new credentials at least five minutes before the old ones expire. */
     private static final Duration BETWEEN_RENEWALS = Duration.ofMinutes(1);
+
+    /** How long a request that has no usable keys waits for a program. The program goes on, for a later request. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final CredentialSearch search;
     private final InstantSource clock;
@@ -62,13 +66,16 @@ public final class CurrentCredentials {
         if (now != null && !Optional.of(now.credentials()).equals(unusable)) {
             return now.credentials(); // another thread has found them
         }
-        return search();
-    }
-
-    private synchronized Credentials search() throws AwsAccessException, InterruptedException {
-        Credentials credentials = search.find();
+        Credentials credentials = search.find(PATIENCE);
         found = new Found(credentials, renewalOf(credentials));
         return credentials;
+    }
+
+    /** Unless a request has found newer ones meanwhile. */
+    private synchronized void replace(Found old, Found next) {
+        if (old.equals(found)) {
+            found = next;
+        }
     }
 
     private Instant renewalOf(Credentials credentials) {
@@ -77,14 +84,15 @@ public final class CurrentCredentials {
                 .expiration()
                 .map(end -> now.plus(Duration.between(now, end).dividedBy(2)))
                 .map(half -> half.isBefore(now.plus(BETWEEN_RENEWALS)) ? now.plus(BETWEEN_RENEWALS) : half)
-                .orElse(Instant.MAX);
+                .orElse(now.plus(BETWEEN_RENEWALS));
     }
 
     private void renew(Found old) {
         try {
-            search();
+            Credentials credentials = search.find(CredentialProcess.LIMIT.multipliedBy(2));
+            replace(old, new Found(credentials, renewalOf(credentials)));
         } catch (AwsAccessException e) {
-            found = new Found(old.credentials(), clock.instant().plus(BETWEEN_RENEWALS));
+            replace(old, new Found(old.credentials(), clock.instant().plus(BETWEEN_RENEWALS)));
             Diagnostic problem = e.problem();
             LOG.warn("The AWS credentials {} were not renewed: {}", old.credentials(), problem.sentence());
         } catch (InterruptedException e) {

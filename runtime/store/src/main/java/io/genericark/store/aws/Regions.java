@@ -1,5 +1,6 @@
 package io.genericark.store.aws;
 
+import io.genericark.core.Diagnostic;
 import java.util.Optional;
 
 /** Finds the region of this node where the AWS SDKs and the command line look for it. */
@@ -20,6 +21,15 @@ public final class Regions {
 
     /** The region of this instance, from its metadata service. Blocks for some seconds at most. */
     public static String ofInstance(AwsEnvironment environment) throws AwsAccessException, InterruptedException {
-        return new InstanceMetadata(environment).region();
+        try {
+            return new InstanceMetadata(environment).region();
+        } catch (AwsAccessException e) {
+            throw new AwsAccessException(
+                    Diagnostic.error(
+                            "the instance metadata service does not tell the region of the store",
+                            e.problem().why(),
+                            "add region=REGION to the address of the store, or endpoint=URL for an S3 server of your own"),
+                    e);
+        }
     }
 }

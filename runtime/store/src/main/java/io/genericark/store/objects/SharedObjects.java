@@ -14,7 +14,7 @@ public final class SharedObjects {
     /**
      * Opens the object without a request to it: problems show with the first call.
      *
-     * @param environment {@code AwsEnvironment::ofThisProcess}; not asked for a directory
+     * @param environment that of this process, with the node's secrets; not asked for a directory
      * @param within the longest time that a call may take
      */
     public static SharedObject open(StoreAddress address, Supplier<AwsEnvironment> environment, Duration within) {

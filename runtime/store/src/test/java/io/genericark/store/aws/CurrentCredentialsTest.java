@@ -3,6 +3,7 @@ package io.genericark.store.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.genericark.process.FileAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,12 +113,67 @@ class CurrentCredentialsTest {
         assertThat(refused.problem().next()).isNotEmpty();
     }
 
+    @Test
+    void theSecretOfTheStoreComesFirstAndANewKeyNeedsNoRestart() throws Exception {
+        metadata.variables.putAll(Map.of("AWS_ACCESS_KEY_ID", "VARIABLE", "AWS_SECRET_ACCESS_KEY", "s"));
+        assertThat(found().accessKeyId()).isEqualTo("VARIABLE");
+        Path keys = secret("[default]\r\naws_access_key_id = FIRST\r\naws_secret_access_key = s/+=\r\n");
+        CurrentCredentials current = current(Optional.empty());
+        Credentials first = current.get();
+        assertThat(first)
+                .isEqualTo(new Credentials("FIRST", "s/+=", Optional.empty(), Optional.empty(), keys.toString()));
+
+        secret("AWS_ACCESS_KEY_ID=SECOND\nAWS_SECRET_ACCESS_KEY=s\n");
+        assertThat(current.insteadOf(first).accessKeyId()).isEqualTo("SECOND");
+        secret("aws_access_key_id=THIRD\naws_secret_access_key=s\n");
+        metadata.now = start.plus(Duration.ofMinutes(1));
+        assertThat(current.get().accessKeyId()).isEqualTo("SECOND");
+        assertThat(current.get().accessKeyId()).isEqualTo("THIRD");
+
+        secret("");
+        metadata.now = start.plus(Duration.ofMinutes(2));
+        var _ = current.get();
+        assertThat(current.get().accessKeyId())
+                .as("while the file is being written")
+                .isEqualTo("THIRD");
+    }
+
+    @Test
+    void withoutAnyKeysTheAdviceNamesTheSecret() {
+        metadata.away = true;
+        assertThat(catchThrowableOfType(AwsAccessException.class, this::found)
+                        .problem()
+                        .next())
+                .contains(home.resolve("store-keys").toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rw-r--r--, aws_access_key_id=K|aws_secret_access_key=hidden, chmod",
+        "rw-------, K:hidden, there are no keys in",
+        "rw-------, aws_access_key_id=K|aws_secret_access_key=s|aws_session_token=hiddenあ, there are no keys in",
+        "rw-------, aws_access_key_id=K|aws_secret_access_key=hidden|aws_access_key_id=L, twice"
+    })
+    void aSecretThatCannotBeUsedIsNamedButNotQuoted(String mode, String lines, String said) throws IOException {
+        Path keys = secret(lines.replace('|', '\n'));
+        FileAccess.CURRENT.setMode(keys, mode);
+        assertThat(catchThrowableOfType(AwsAccessException.class, this::found))
+                .hasMessageContainingAll(keys.toString(), said)
+                .hasMessageNotContaining("hidden");
+    }
+
+    private Path secret(String text) throws IOException {
+        Path keys = Files.writeString(home.resolve("store-keys"), text);
+        FileAccess.CURRENT.setMode(keys, "rw-------");
+        return keys;
+    }
+
     private Credentials found() throws AwsAccessException, InterruptedException {
         return current(Optional.empty()).get();
     }
 
     private CurrentCredentials current(Optional<String> profile) {
-        return new CurrentCredentials(metadata.environment(home), profile, Runnable::run);
+        return new CurrentCredentials(metadata.environment(home).withSecrets(home), profile, Runnable::run);
     }
 
     private String file(String name, String text) throws IOException {

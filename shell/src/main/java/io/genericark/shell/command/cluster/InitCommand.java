@@ -123,7 +123,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
 
     private NodePlan first(Place place) throws IOException {
         var here = MachineAddresses.read();
-        var cluster = cluster(here);
+        var cluster = cluster(here, place);
         var self = OwnEntry.find(cluster, Optional.ofNullable(name), here)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "none of these nodes has an address of this machine, which" + " has " + here.text()
@@ -132,7 +132,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
         return new NodePlan(place, cluster, self, key.isPresent() ? key.get() : KeyFileText.random(), Origin.GIVEN);
     }
 
-    private ClusterSettings cluster(MachineAddresses here) throws IOException {
+    private ClusterSettings cluster(MachineAddresses here, Place place) throws IOException {
         if (given.cluster().isPresent() && given.hasNodes()) {
             return given.complete(ClusterSettings.named(given.cluster().get()));
         }
@@ -151,7 +151,7 @@ public final class InitCommand extends Subcommand implements Callable<Integer> {
         }
         try (var questions = TerminalQuestions.open(page().language())) {
             questions.say("Enter accepts the value in brackets. Ctrl-C stops, and nothing is written.");
-            var interview = new Interview(questions, here, Platform.CURRENT.hostName());
+            var interview = new Interview(questions, here, Platform.CURRENT.hostName(), place);
             var named = given.cluster().isPresent()
                     ? ClusterSettings.named(given.cluster().get())
                     : interview.cluster();

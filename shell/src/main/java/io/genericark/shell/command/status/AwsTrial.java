@@ -226,9 +226,10 @@ final class AwsTrial {
                 Files.readAllLines(log).stream().map(MeasuredCall::parse).toList());
     }
 
-    void checkStore(StoreAddress.InS3 store, QuorumLoss quorumLoss) {
+    void checkStore(StoreAddress.InS3 store, Path secretsDir, QuorumLoss quorumLoss) {
         this.store = Optional.of(store);
-        try (var object = new S3Object(store.object(), AwsEnvironment.ofThisProcess(), STORE_WITHIN)) {
+        try (var object =
+                new S3Object(store.object(), AwsEnvironment.ofThisProcess().withSecrets(secretsDir), STORE_WITHIN)) {
             var _ = object.read(); // loads the code, and finds the credentials
             var began = System.nanoTime();
             var answer = object.read();

@@ -29,6 +29,7 @@ import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.setup.Interview;
 import io.genericark.shell.setup.MachineCheck;
+import io.genericark.shell.setup.Place;
 import io.genericark.shell.view.ClusterSnapshot;
 import io.genericark.shell.view.PreflightIssue;
 import io.genericark.shell.view.ProblemRow;
@@ -219,7 +220,8 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
         var removes = configured
                 .filter(it -> it.quorumLossAction() == ArkConfig.QuorumLossAction.OSU)
                 .isPresent();
-        place.ifPresent(it -> trial.checkStore(it, removes ? QuorumLoss.REMOVE : QuorumLoss.RELEASE));
+        var secrets = configured.map(it -> it.kits().secretsDir()).orElse(Place.MACHINE.secretsDir());
+        place.ifPresent(it -> trial.checkStore(it, secrets, removes ? QuorumLoss.REMOVE : QuorumLoss.RELEASE));
         var result = trial.result();
         print(
                 () -> DoctorText.of(result.on(), result.examinations(), page())
