@@ -216,7 +216,7 @@ public final class S3Object implements SharedObject {
     private Reply reply(String method, Attempts.Outcome outcome) {
         return outcome.reply().isPresent()
                 ? outcome.reply().get()
-                : new Reply.Open(problems.silent(method, outcome.sent(), within));
+                : new Reply.Open(problems.silent(method, requests.knownTarget(), outcome.sent(), within));
     }
 
     @Override

@@ -35,23 +35,31 @@ final class S3Problems {
     }
 
     /** The request may succeed when it is sent again. */
-    Diagnostic passing(String method, S3Error error) {
+    Diagnostic passing(String method, S3Target target, S3Error error) {
         return problem(
                 method,
                 "the service answers " + error.text(),
-                "none: it is tried again; if this lasts, see https://health.aws.amazon.com");
+                target.ownServer()
+                        .map(server -> "none: it is tried again; if this lasts, see the log of the S3 server " + server)
+                        .orElse("none: it is tried again; if this lasts, see https://health.aws.amazon.com"));
     }
 
     /** No answer to any attempt, not even an error. */
-    Diagnostic silent(String method, int attempts, Duration within) {
+    Diagnostic silent(String method, Optional<S3Target> target, int attempts, Duration within) {
         return problem(
                 method,
                 "no answer within " + within.toMillis() + " ms to " + attempts
                         + (attempts == 1 ? " attempt" : " attempts"),
-                "check the way from this node to S3");
+                target.flatMap(S3Target::ownServer)
+                        .map(S3Problems::checkServer)
+                        .orElse("check the way from this node to S3"));
     }
 
-    Diagnostic unanswered(String method, IOException failure) {
+    private static String checkServer(String server) {
+        return "check that the S3 server runs on " + server + ", and that no firewall or proxy keeps this node from it";
+    }
+
+    Diagnostic unanswered(String method, S3Target target, IOException failure) {
         Optional<UntrustedServerException> untrusted = UntrustedServerException.behind(failure);
         if (untrusted.isPresent()) {
             return problem(
@@ -68,14 +76,19 @@ final class S3Problems {
             return problem(
                     method,
                     "the name of the service is unknown to DNS",
-                    "check region and endpoint in " + address + ", and the DNS of this node");
+                    target.ownServer()
+                            .map(server -> "check the name in " + server + ", and the DNS of this node")
+                            .orElse("check region and endpoint in " + address + ", and the DNS of this node"));
         }
         if (failure instanceof ConnectException || failure instanceof HttpTimeoutException) {
             return problem(
                     method,
                     "no connection (" + failure + ")",
-                    "give this node a way to S3: a gateway endpoint in its VPC, a NAT gateway, or https_proxy in the"
-                            + " environment of the node's service");
+                    target.ownServer()
+                            .map(S3Problems::checkServer)
+                            .orElse(
+                                    "give this node a way to S3: a gateway endpoint in its VPC, a NAT gateway, or https_proxy in the"
+                                            + " environment of the node's service"));
         }
         return problem(method, "the connection broke (" + failure + ")", "none: it is tried again");
     }
@@ -108,13 +121,20 @@ final class S3Problems {
                 problem(
                         method,
                         target.url().getHost() + " does not support conditional writes (" + error.text() + ")",
-                        "use a bucket of Amazon S3, or a shared directory");
+                        target.ownServer()
+                                .map(server -> "upgrade the S3 server " + server + ", or use a shared directory")
+                                .orElse("use a bucket of Amazon S3, or a shared directory"));
             default ->
                 error.isAboutCredentials()
                         ? problem(
                                 method,
                                 "the access key " + credentials + " is not accepted (" + error.text() + ")",
-                                "renew that key, or remove it so that the role of the instance is used")
+                                target.ownServer()
+                                        .map(server ->
+                                                "correct the key and its secret there, or create that key on the S3 server "
+                                                        + server)
+                                        .orElse(
+                                                "renew that key, or remove it so that the role of the instance is used"))
                         : problem(method, "the service answers " + error.text(), "check " + address);
         };
     }
@@ -130,8 +150,11 @@ final class S3Problems {
         return problem(
                 method,
                 "the service answers " + error.text(),
-                "aws s3api get-bucket-location --bucket " + address.bucket()
-                        + ", and add that region to the configuration: " + address.uri() + "?region=...");
+                target.ownServer()
+                        .map(server -> "add the region of the S3 server " + server
+                                + " to the address of the store, as region=REGION")
+                        .orElse("aws s3api get-bucket-location --bucket " + address.bucket()
+                                + ", and add that region to the configuration: " + address.uri() + "?region=..."));
     }
 
     private String skew(S3Error error) {

@@ -41,7 +41,18 @@ final class S3Requests {
      */
     Reply send(String method, Map<String, String> given, ByteBuffer body) {
         try {
-            S3Target target = target();
+            return send(method, given, body, target());
+        } catch (AwsAccessException e) {
+            return new Reply.Open(e.problem());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Reply.Open(Diagnostic.error("the request was interrupted", "", ""));
+        }
+    }
+
+    private Reply send(String method, Map<String, String> given, ByteBuffer body, S3Target target)
+            throws AwsAccessException, InterruptedException {
+        try {
             Credentials used = credentials.get();
             Http.Answer answer = send(method, given, body, target, used);
             if (isDone(answer)) {
@@ -55,14 +66,14 @@ final class S3Requests {
                 error = S3Error.of(answer);
             }
             return isDone(answer) ? new Reply.Done(answer) : judge(method, target, used, error);
-        } catch (AwsAccessException e) {
-            return new Reply.Open(e.problem());
         } catch (IOException e) {
-            return new Reply.Open(problems.unanswered(method, e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Reply.Open(Diagnostic.error("the request was interrupted", "", ""));
+            return new Reply.Open(problems.unanswered(method, target, e));
         }
+    }
+
+    /** Empty until a request has found it. */
+    Optional<S3Target> knownTarget() {
+        return Optional.ofNullable(known);
     }
 
     /** Found with the first request, because it may need the metadata service. */
@@ -114,7 +125,7 @@ final class S3Requests {
         }
         lastError = error;
         return error.isPassing()
-                ? new Reply.Open(problems.passing(method, error))
+                ? new Reply.Open(problems.passing(method, target, error))
                 : new Reply.Refused(problems.refused(method, target, used, error));
     }
 }

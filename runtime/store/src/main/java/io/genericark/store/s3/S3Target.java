@@ -34,6 +34,15 @@ record S3Target(URI url, String region) {
         return new S3Target(URI.create("https://" + inAws(address, host(region, environment))), region);
     }
 
+    /** Host and port, unless the server belongs to AWS. */
+    Optional<String> ownServer() {
+        String host = String.valueOf(url.getHost());
+        int standardPort = "https".equals(url.getScheme()) ? 443 : 80;
+        return host.endsWith("." + Partition.of(region).domain())
+                ? Optional.empty()
+                : Optional.of(host + ":" + (url.getPort() < 0 ? standardPort : url.getPort()));
+    }
+
     private static Optional<URI> endpoint(S3Address address, AwsEnvironment environment) throws AwsAccessException {
         if (address.endpoint().isPresent() || environment.isTrue("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS")) {
             return address.endpoint();

@@ -8,13 +8,18 @@ import io.genericark.store.ReadAnswer;
 import io.genericark.store.SharedObject;
 import io.genericark.store.SharedObjectContract;
 import io.genericark.store.WriteAnswer;
+import io.genericark.store.aws.Credentials;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.nio.channels.UnresolvedAddressException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,6 +183,37 @@ class S3ObjectTest extends SharedObjectContract {
         assertThat(problem.what()).isEqualTo("s3://bucket/ark/prod cannot be written");
         assertThat(problem.why()).contains(why);
         assertThat(problem.next()).contains(next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://s3.example:9000, s3.example:9000",
+        "https://s3.example, s3.example:443",
+        "http://[fd00::1], [fd00::1]:80"
+    })
+    void adviceAboutAServerOfYourOwnNamesItsHostAndPortAndNothingOfAws(URI endpoint, String server) {
+        var problems = new S3Problems(ADDRESS, () -> FakeS3.NOW);
+        var target = new S3Target(endpoint.resolve("/bucket/ark/prod"), "us-east-1");
+        var keys = new Credentials("K", "s", Optional.empty(), Optional.empty(), "store-keys");
+        assertThat(Stream.of(
+                        problems.unanswered("GET", target, new ConnectException()),
+                        problems.unanswered("GET", target, new IOException(new UnresolvedAddressException())),
+                        problems.silent("GET", Optional.of(target), 1, LONG),
+                        problems.passing("GET", target, S3Error.of(FakeS3.error(503, "SlowDown"))),
+                        problems.refused("GET", target, keys, S3Error.of(FakeS3.error(403, "InvalidAccessKeyId"))),
+                        problems.refused(
+                                "GET", target, keys, S3Error.of(FakeS3.error(400, "AuthorizationHeaderMalformed")))))
+                .allSatisfy(problem ->
+                        assertThat(problem.next()).contains(server).doesNotContain("VPC", "aws", "instance"));
+    }
+
+    @Test
+    void anInterfaceEndpointBelongsToAws() {
+        var target = new S3Target(URI.create("https://bucket.vpce-1.s3.eu-west-1.vpce.amazonaws.com/b/k"), "eu-west-1");
+        assertThat(new S3Problems(ADDRESS, () -> FakeS3.NOW)
+                        .unanswered("GET", target, new ConnectException())
+                        .next())
+                .contains("VPC");
     }
 
     @Test
