@@ -69,7 +69,7 @@ final class CibConstraints {
         if (!List.of("", "#uname").contains(source.get("node-attribute"))) {
             problem = "it compares the attribute " + source.get("node-attribute");
         } else if (services.has(colocation.primary()) && colocation.score() > 0) {
-            services.confine(colocation.primary(), resources.members(colocation.dependent()));
+            services.require(colocation.primary(), resources.members(colocation.dependent()));
             if (colocation.score() < Score.INFINITY) {
                 cib.remark(source, name(source) + " is now mandatory");
             }
@@ -181,7 +181,7 @@ final class CibConstraints {
             return;
         }
         String problem;
-        if (services.has(first)) {
+        if (services.has(first) && order.isMandatory()) {
             services.require(first, resources.members(then));
             return;
         } else if (resources.members(first).isEmpty()) {

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,16 +72,13 @@ final class NodeServices {
         return service == null ? List.of() : List.copyOf(service.dependents());
     }
 
-    /** Notes that these resources start after the clone. */
+    /** Notes that these resources need the clone, so that they run only where it does. */
     void require(String id, List<TranslatedResource> dependents) {
-        Optional.ofNullable(services.get(id))
-                .ifPresent(service -> service.dependents().addAll(dependents));
-    }
-
-    /** Notes that these resources run only where the clone does. */
-    void confine(String id, List<TranslatedResource> dependents) {
-        require(id, dependents);
-        Optional.ofNullable(services.get(id)).ifPresent(service -> locations.confine(dependents, service.nodes()));
+        var service = services.get(id);
+        if (service != null) {
+            service.dependents().addAll(dependents);
+            locations.confine(dependents, service.nodes());
+        }
     }
 
     /** Notes that a rule about these resources asks for these node attributes. */
@@ -148,8 +144,8 @@ final class NodeServices {
             return false;
         }
         var runsOn = new LinkedHashSet<>(allowed.get());
-        colocations.stream()
-                .flatMap(each -> Stream.ofNullable(services.get(each.primary())))
+        needed.stream()
+                .flatMap(id -> Stream.ofNullable(services.get(id)))
                 .forEach(primary -> runsOn.retainAll(primary.nodes()));
         if (runsOn.isEmpty() || !isSameOnEachNode(clone, runsOn.size())) {
             return false;

@@ -1,6 +1,7 @@
 package io.genericark.shell.pacemaker;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -162,10 +163,13 @@ final class Rules {
         }
         // without a type, eq and ne compare text, and the other operations compare numbers
         var isText = type.isEmpty() ? List.of("eq", "ne").contains(operation) : type.equals("string");
-        var sign = value(attribute, node)
-                .map(own -> !isText && own.matches(NUMBER) && other.matches(NUMBER)
-                        ? new BigDecimal(own).compareTo(new BigDecimal(other))
-                        : own.compareToIgnoreCase(other));
+        var own = value(attribute, node);
+        if (!isText && Stream.concat(own.stream(), Stream.of(other)).anyMatch(Rules::isPartlyANumber)) {
+            return Truth.UNKNOWN;
+        }
+        var sign = own.map(text -> !isText && text.matches(NUMBER) && other.matches(NUMBER)
+                ? number(text, type).compareTo(number(other, type))
+                : text.compareToIgnoreCase(other));
         return switch (operation) {
             case "defined" -> Truth.of(sign.isPresent());
             case "not_defined" -> Truth.of(sign.isEmpty());
@@ -177,6 +181,16 @@ final class Rules {
             case "gte" -> is(sign, found -> found >= 0);
             default -> Truth.UNKNOWN;
         };
+    }
+
+    /** Such as {@code 10G}. Versions of Pacemaker read it differently. */
+    private static boolean isPartlyANumber(String text) {
+        return text.matches("\\s*[-+.]?\\d.*") && !text.matches(NUMBER);
+    }
+
+    private static BigDecimal number(String text, String type) {
+        var number = new BigDecimal(text);
+        return type.equals("integer") ? number.setScale(0, RoundingMode.DOWN) : number;
     }
 
     private static Truth is(Optional<Integer> sign, IntPredicate test) {

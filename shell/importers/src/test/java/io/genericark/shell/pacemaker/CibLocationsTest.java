@@ -71,6 +71,15 @@ class CibLocationsTest {
                 .endsWith("counts, too");
     }
 
+    @ParameterizedTest
+    @CsvSource({"integer, 'node-a:1 '", "number, 'node-a:1,node-b:2 '"})
+    void onlyAnIntegerComparisonIgnoresTheFraction(String type, String nodes) throws UnreadableConfigurationException {
+        var ban = Cibs.rule("web", "-INFINITY", "attribute='rack' operation='eq' value='2.5' type='" + type + "'");
+
+        assertThat(Cibs.translate(cib(2, "", units(0, "web"), ban)).commands().getFirst())
+                .contains("--extend " + nodes);
+    }
+
     @Test
     void aPatternWithACharacterClassBansWhatItMatches() throws UnreadableConfigurationException {
         var ban = "<rsc_location id='l' rsc-pattern='^db[[:digit:]]$' node='node-a' score='-INFINITY'/>";

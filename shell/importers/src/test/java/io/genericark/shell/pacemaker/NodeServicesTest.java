@@ -89,6 +89,19 @@ class NodeServicesTest {
     }
 
     @Test
+    void anOrderKeepsAServiceOffTheNodesThatLackAUnitInItsChain() throws Exception {
+        var clones = clone("cache", "class='systemd' type='memcached'", "", "")
+                + clone("proxy", "class='systemd' type='haproxy'", "", "");
+        var orders =
+                "<rsc_order id='o' first='cache-clone' then='proxy-clone'/><rsc_order id='p' first='proxy-clone' then='web'/>";
+
+        var translation =
+                Cibs.translate(cib(2, "", WEB + clones, orders + location("cache-clone", "node-a", "-INFINITY")));
+
+        assertThat(translation.commands().getFirst()).contains("--extend node-b:1 ");
+    }
+
+    @Test
     void aNetworkFileSystemBecomesAMountUnit() throws Exception {
         var share = clone(
                 "share",
