@@ -49,13 +49,14 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <aws.version>2.40.2</aws.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <config.version>1.4.9</config.version>
     <errorprone.version>2.50.0</errorprone.version>
     <graalvm.version>25.0.3</graalvm.version>
     <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>3.2.4</jackson.version>
     <jgrapht.version>1.5.3</jgrapht.version>
-    <jline.version>3.30.0</jline.version>
+    <jline.version>3.30.17</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <preact.version>10.26.4</preact.version><!-- 10.26.5 to 10.28.1 have CVE-2026-22028 -->
@@ -178,7 +179,13 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
-      <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-builtins</artifactId><version>${jline.version}</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${jline.version}</version></dependency>
+      <!-- GraalPy brings these, in a version with advisories -->
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus.version}</version></dependency>

@@ -19,7 +19,9 @@
     <dependency><groupId>io.genericark</groupId><artifactId>runtime-alert-sender</artifactId></dependency><!-- for ark alert test -->
     <dependency><groupId>io.genericark</groupId><artifactId>vip-routing</artifactId></dependency><!-- for ark vip: docs/internals/adr/0008-the-shell-plans-vip-moves.md -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
+    <dependency><groupId>org.jline</groupId><artifactId>jline-builtins</artifactId></dependency>
+    <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
+    <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
