@@ -102,6 +102,9 @@ public final class FakeCluster implements AdminService, AutoCloseable {
     /** Who has submitted the last command. */
     volatile String submitter = "";
 
+    /** The nodes that send heartbeats, but say nothing about their checks. */
+    final Set<NodeId> busy = ConcurrentHashMap.newKeySet();
+
     volatile Runnable onRepair = () -> {};
 
     /** What reaches the log just before the next command of a client. */
@@ -315,7 +318,7 @@ public final class FakeCluster implements AdminService, AutoCloseable {
                 .keySet()
                 .forEach(tag -> resources.put(
                         tag, new NodeReport.LocalReport("IN", running.getOrDefault(tag, ""), 60_000, 7_000, 0, "")));
-        return silent.contains(node) ? noAnswer(node) : new AdminReply.Checked(resources);
+        return silent.contains(node) || busy.contains(node) ? noAnswer(node) : new AdminReply.Checked(resources);
     }
 
     private static AdminReply noAnswer(NodeId node) {

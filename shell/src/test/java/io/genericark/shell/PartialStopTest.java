@@ -30,6 +30,17 @@ class PartialStopTest extends WithWebService {
         assertThat(stop().out()).contains("web is out of service");
     }
 
+    @Test
+    void aStopWaitsForAnOwnerThatDoesNotAnswer() {
+        report(ResourceState.OSU, "");
+        cluster.busy.add(Scene.A);
+
+        assertThat(stop().err()).contains("not done after", "node-a does not answer");
+
+        cluster.busy.clear();
+        assertThat(stop().out()).contains("web is out of service");
+    }
+
     private void report(ResourceState state, String note) {
         cluster.owners = FakeCluster.Owners.NEVER;
         var epoch = cluster.state().placementOf(WEB).epoch();

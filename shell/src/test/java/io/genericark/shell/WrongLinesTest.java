@@ -71,6 +71,15 @@ class WrongLinesTest extends WithWebService {
         assertThat(lines(ran)).containsExactly(1, 2, 3, 4, 6);
     }
 
+    @Test
+    void readingEndsAtTheHundredthWrongLine() throws IOException {
+        var ran = apply("status\n".repeat(5_000));
+
+        assertThat(lines(ran)).hasSize(100).endsWith(100);
+        assertThat(ran.err()).endsWith("\nThese are the first 100 wrong lines. Nothing was done.\n");
+        assertThat(ran.code()).isEqualTo(Exit.USAGE.code());
+    }
+
     private Ran apply(String text) throws IOException {
         return ark("cluster apply " + Files.writeString(dir.resolve("cluster.ark"), text));
     }

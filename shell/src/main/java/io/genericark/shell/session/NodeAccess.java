@@ -38,6 +38,11 @@ public final class NodeAccess {
         default Duration patience() {
             return Duration.ofSeconds(1);
         }
+
+        /** False for a cluster in memory on which nothing is ever placed, so that no command can harm a service. */
+        default boolean runsServices() {
+            return true;
+        }
     }
 
     private final Path socket;
@@ -99,23 +104,19 @@ public final class NodeAccess {
         return checked;
     }
 
-    /** Whether the owner runs an action for the resource, or for one that needs it. False also when the owner does not answer. */
+    /** Whether the owner runs an action for the resource, or for one that needs it. Fails if an owner that is heard does not answer. */
     public boolean isOwnerBusyWith(ClusterSnapshot snapshot, Tag tag) {
         var owner = snapshot.state().placementOf(tag).owner();
         if (owner == null || !snapshot.isHeard(owner)) {
             return false;
         }
-        try {
-            var resources = owner.equals(snapshot.report().node())
-                    ? snapshot.report().resources()
-                    : ofNode(new AdminRequest.Checks(owner), AdminReply.Checked.class)
-                            .resources();
-            return Hierarchies.withAncestors(snapshot.state(), tag).stream()
-                    .flatMap(each -> Stream.ofNullable(resources.get(each)))
-                    .anyMatch(local -> !local.running().isEmpty());
-        } catch (CommandFailure unanswered) {
-            return false;
-        }
+        var resources = owner.equals(snapshot.report().node())
+                ? snapshot.report().resources()
+                : ofNode(new AdminRequest.Checks(owner), AdminReply.Checked.class)
+                        .resources();
+        return Hierarchies.withAncestors(snapshot.state(), tag).stream()
+                .flatMap(each -> Stream.ofNullable(resources.get(each)))
+                .anyMatch(local -> !local.running().isEmpty());
     }
 
     /** Asks the node that a request names, and fails as a request to this node does. */
@@ -145,6 +146,10 @@ public final class NodeAccess {
                 answer.cancel(true);
             }
         });
+    }
+
+    public boolean runsServices() {
+        return transport.runsServices();
     }
 
     public Path socket() {

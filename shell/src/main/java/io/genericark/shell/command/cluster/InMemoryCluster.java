@@ -123,6 +123,11 @@ final class InMemoryCluster implements NodeAccess.Transport {
         };
     }
 
+    @Override
+    public boolean runsServices() {
+        return false;
+    }
+
     private AdminReply submit(Command command) {
         var problem = CommandValidation.problem(command).or(() -> ClusterMachine.refusalByLimits(state, command));
         if (problem.isPresent()) {

@@ -21,6 +21,9 @@ final class WrongLines {
     /** Any other failure, such as a node that does not answer, would recur in each line. */
     private static final Set<Exit> OF_THE_LINE = Set.of(Exit.USAGE, Exit.NOT_FOUND, Exit.REFUSED);
 
+    /** Past a limit of the cluster, every further line is wrong, and each takes time to find that out. */
+    private static final int MOST = 100;
+
     private final InMemoryCluster cluster;
     private final InMemoryKits kits;
     private final List<CommandFailure> errors = new ArrayList<>();
@@ -39,6 +42,11 @@ final class WrongLines {
         }
         if (!OF_THE_LINE.contains(failure.exit())) {
             throw failure(failure.exit());
+        }
+        if (errors.size() == MOST) {
+            throw errors.getFirst()
+                    .exit()
+                    .failure("{}These are the first {} wrong lines. Nothing was done.", lines(), MOST);
         }
         var kit = kit(words);
         subject(words).ifPresent(tag -> {
@@ -60,11 +68,13 @@ final class WrongLines {
         if (errors.size() == 1) {
             return exit.failure("{}\nNothing was done.", errors.getFirst().message());
         }
-        var lines = errors.stream().map(CommandFailure::message).toList();
-        return exit.failure(
-                "{}{} lines are wrong. Nothing was done.",
-                new Message("{}\n".repeat(lines.size()), lines),
-                lines.size());
+        return exit.failure("{}{} lines are wrong. Nothing was done.", lines(), errors.size());
+    }
+
+    private Message lines() {
+        return new Message(
+                "{}\n".repeat(errors.size()),
+                errors.stream().map(CommandFailure::message).toList());
     }
 
     /** Also those in the values of options and policies. */

@@ -197,12 +197,19 @@ public final class CommandSubmitter {
     /** The progress of a stop. The log shows a resource that is being started as out of service, so its owner is asked too. */
     public Progress stopProgress(ClusterSnapshot snapshot, Tag tag) {
         var progress = Progress.outOfService(snapshot, tag);
-        return progress instanceof Progress.Done && ark.node().isOwnerBusyWith(snapshot, tag)
-                ? new Progress.Going(Message.of(
-                        "{} is being removed on {}",
-                        tag,
-                        snapshot.state().placementOf(tag).owner()))
-                : progress;
+        try {
+            return progress instanceof Progress.Done && ark.node().isOwnerBusyWith(snapshot, tag)
+                    ? new Progress.Going(Message.of(
+                            "{} is being removed on {}",
+                            tag,
+                            snapshot.state().placementOf(tag).owner()))
+                    : progress;
+        } catch (CommandFailure e) {
+            if (e.exit() != Exit.UNREACHABLE) {
+                throw e;
+            }
+            return new Progress.Going(e.message());
+        }
     }
 
     /** Pushes a kit of the node; waits until all nodes have written it if the options say so. */
@@ -272,6 +279,7 @@ public final class CommandSubmitter {
     private SubmitResult submit(Command command) {
         // the owner's storage holds back writes until OutdateData is accepted, so nothing may delay it
         if (reviews
+                && ark.node().runsServices()
                 && !(command instanceof Command.OutdateData)
                 && CommandValidation.problem(command).isEmpty()) {
             var snapshot = ark.node().bareSnapshot();
