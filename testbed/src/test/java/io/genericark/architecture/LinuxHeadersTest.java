@@ -82,6 +82,7 @@ class LinuxHeadersTest {
             "FAILED",
             "HARDWARE_BYTES",
             "HOPS",
+            "LARGE_BYTES",
             "LEAST",
             "LONGEST_MESSAGE",
             "LONGEST_REPLY",
@@ -105,6 +106,7 @@ class LinuxHeadersTest {
             #include <type_traits>
             #include <errno.h>
             #include <locale.h>
+            #include <malloc.h>
             #include <net/if.h>
             #include <netinet/icmp6.h>
             #include <netinet/in.h>

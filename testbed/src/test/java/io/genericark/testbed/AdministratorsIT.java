@@ -8,6 +8,8 @@ import static io.genericark.testbed.TestCluster.eventually;
 import static io.genericark.testing.Prerequisites.requireRoot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.AdminJson;
+import io.genericark.admin.AdminReply;
 import io.genericark.core.Tag;
 import io.genericark.core.command.Command;
 import io.genericark.core.resource.Resource;
@@ -146,15 +148,12 @@ class AdministratorsIT {
 
         assertThat(ask("staff", socket, change)).contains("\"is\":\"submitted\"", "\"by\":\"nobody\"");
         assertThat(node.ark("events", "--tag", "vault")).contains("(by nobody)");
-        assertThat(ask(
-                        "staff",
-                        socket,
-                        submit("{\"type\":\"Join\",\"node\":\"node-a\",\"incarnation\":99,\"left\":{}}")))
-                .contains("Join is a command that only nodes submit");
+        var join = submit("{\"type\":\"Join\",\"node\":\"node-a\",\"incarnation\":99,\"left\":{}}");
+        assertThat(refusal(ask("staff", socket, join))).contains("Join is a command that only nodes submit");
 
         assertThat(ask("users", socket, look)).contains("Permission denied");
         assertThat(ask("users", reading, look)).contains("\"is\":\"seen\"", "secret:db");
-        assertThat(ask("users", reading, change))
+        assertThat(refusal(ask("users", reading, change)))
                 .contains("NOT_PERMITTED", "nobody has read-only access", "the members of group staff");
 
         assertThat(ask("nogroup", socket, look)).contains("Permission denied");
@@ -162,6 +161,11 @@ class AdministratorsIT {
 
         assertThat(node.ark("resource", "create", "my web", "--kit", "vault"))
                 .contains("'my web' cannot be a tag", "such as my-web");
+    }
+
+    private static String refusal(String reply) {
+        var failed = (AdminReply.Failed) AdminJson.reply(reply);
+        return failed.failure() + ": " + failed.text();
     }
 
     private static String submit(String command) {

@@ -93,7 +93,7 @@ class PluginsIT {
         assertThat(node.ark("plugin", "disable", "sleeper")).contains("sleeper 1.0 is disabled");
         assertThat(node.ark("kit", "list")).doesNotContain("sleeper");
         assertThat(node.ark("plugin", "enable", "sleeper")).contains("sleeper 1.0 is enabled");
-        assertThat(node.ark("kit", "list")).contains("sleeper  1.0");
+        assertThat(node.ark("kit", "list")).containsPattern("sleeper +1\\.0 ");
     }
 
     @Test
@@ -155,7 +155,7 @@ class PluginsIT {
 
     private static void awaitOnAll(TestCluster cluster, String version) {
         for (var node : cluster.nodes()) {
-            TestCluster.awaitAnswer(node, "kit list", "sleeper  " + version);
+            TestCluster.awaitAnswer(node, "kit list", "sleeper ", " " + version + " ");
             assertThat(node.home().resolve("plugins").toFile().list()).containsExactly("sleeper-" + version + ".jar");
             eventually().until(() -> !node.renderedStatus().contains("plugin sleeper"));
         }

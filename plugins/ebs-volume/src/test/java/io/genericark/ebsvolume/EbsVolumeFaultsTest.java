@@ -1,12 +1,16 @@
 package io.genericark.ebsvolume;
 
 import static io.genericark.aws.standin.SampleNodes.REGION;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.genericark.api.KitException;
+import io.genericark.api.MovePreparation;
 import io.genericark.api.RecoveryKit;
 import io.genericark.aws.calls.AwsClients;
 import io.genericark.aws.calls.Pause;
 import io.genericark.aws.identity.AwsNode;
 import io.genericark.aws.standin.FaultsContract;
+import io.genericark.awssim.faults.Fault;
 import io.genericark.awssim.model.Volume.MultiAttach;
 import io.genericark.awssim.world.SimInstance;
 import io.genericark.awssim.world.SimSubnet;
@@ -14,6 +18,7 @@ import io.genericark.awssim.world.SimVolume;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
@@ -62,5 +67,19 @@ final class EbsVolumeFaultsTest extends FaultsContract {
     @Override
     protected String write() {
         return "DetachVolume";
+    }
+
+    @Override
+    protected boolean checksPermissionsBeforeAMove() {
+        return true;
+    }
+
+    @Test
+    void aTargetThatMayNotReadTheVolumeRefusesAMove() throws KitException {
+        Run run = on();
+        aws.sim().faults().add(Fault.on(Fault.ANY, readAction()).denied());
+
+        assertThatThrownBy(() -> ((MovePreparation) run.kit()).prepareMove(run.ctx()))
+                .hasMessageContaining("lacks ec2:DescribeVolumes");
     }
 }

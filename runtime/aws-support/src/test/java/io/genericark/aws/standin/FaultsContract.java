@@ -218,13 +218,19 @@ public abstract class FaultsContract {
     @Test
     final void aMoveIsNotRefusedBecauseItsFirstReadFails() throws KitException {
         Fault.Scope read = Fault.on(Fault.ANY, readAction());
-        for (Fault fault : List.of(read.denied(), read.hang())) {
+        for (Fault fault :
+                checksPermissionsBeforeAMove() ? List.of(read.hang()) : List.of(read.denied(), read.hang())) {
             Run run = on();
             aws.sim().faults().add(fault);
             ((MovePreparation) run.kit).prepareMove(run.ctx.within(SHORT));
             assertThat(run.ctx.logLines()).anyMatch(line -> line.contains("the move goes on"));
             aws.sim().faults().clear();
         }
+    }
+
+    /** Whether the target of a planned move refuses it for a missing permission. */
+    protected boolean checksPermissionsBeforeAMove() {
+        return false;
     }
 
     private static List<String> examined(Run run) throws KitException {
