@@ -12,7 +12,7 @@
   <artifactId>lint</artifactId>
   <packaging>pom</packaging>
   <name>lint</name>
-  <description>Checks the Java sources of all modules with Error Prone and NullAway, in one run.</description>
+  <description>Checks the Java sources of all modules with Error Prone and NullAway, in one run: a run per module mostly warms up.</description>
 
   <dependencies>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>

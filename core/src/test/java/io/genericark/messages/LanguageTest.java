@@ -107,7 +107,7 @@ class LanguageTest {
                 "no ark node answers on /run/a.sock (Connection refused). Next: systemctl start ark; if it does not start: journalctl -u ark | 応答しません（Connection refused）。次の操作: systemctl start ark。起動しない場合",
                 "a.conf:3: this is not UTF-8, but probably Shift_JIS. Next: cp -p a a.old && iconv -f CP932 -t UTF-8 a.old > a | おそらく Shift_JIS です。次の操作: cp",
                 "this node has no kit x. Its kits: idle ip-address web. Next: ark kit list, or copy the script to scripts/ | このノードにキット x はありません",
-                "a.ark:3: 'node list' defines nothing of a cluster. Such a file has commands as ark cluster export prints them. Next: remove the line, or run the file as it is: ark -f a.ark | はクラスターを定義するコマンドではありません",
+                "a.ark:3: 'node list' defines nothing of a cluster. Such a file has commands as ark cluster export prints them. Next: correct or remove the line | はクラスターを定義するコマンドではありません",
                 "restore of db failed on a: restore failed: restore ended with exit code 1: 設定エラー | restore が失敗しました: restore が終了コード 1 で終了しました: 設定エラー",
                 "store /mnt/ark: idle, answered in 2 ms, 3s ago | ストア /mnt/ark: 待機中",
                 "store s3://b/ark: its vote is b's | ストア s3://b/ark: 票は b が保持",

@@ -231,6 +231,20 @@ class ServiceIT {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void aRemovedNodeStaysStoppedAndCanBeAddedAgain() throws Exception {
+        cluster.on("node-a", "ark node remove node-c --yes --timeout 4m");
+
+        eventually()
+                .untilAsserted(() -> assertThat(cluster.on("node-c", "systemctl show ark --property=ActiveState"))
+                        .contains("ActiveState=inactive"));
+        assertThat(cluster.machines().run("node-a", "ark status").text()).doesNotContain("ARK1311");
+
+        cluster.on("node-c", "rm -r /var/lib/ark; systemctl start --no-block ark");
+        cluster.on("node-a", "ark node add node-c 10.0.0.13 --timeout 4m; ark resource extend web node-c:3");
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     void removeKeepsTheDataAndPurgeDoesNot() throws Exception {
         var node = assertMoves("apt remove", owner -> cluster.on(owner, "apt-get remove -y generic-ark"));

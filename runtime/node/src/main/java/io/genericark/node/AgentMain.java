@@ -133,7 +133,19 @@ public final class AgentMain implements Callable<Integer> {
         }
         manager.status(ended.why());
         System.err.println("ark agent: " + ended.why());
-        return ended.kind() == NodeExit.Kind.STOPPED ? 0 : 1;
+        if (ended.kind() == NodeExit.Kind.REMOVED) {
+            stayStopped(systemctl);
+        }
+        return ended.kind() == NodeExit.Kind.HALTED ? 1 : 0;
+    }
+
+    private static void stayStopped(Systemctl systemctl) throws InterruptedException {
+        try {
+            OwnUnit.preventRestart(systemctl);
+        } catch (IOException e) {
+            System.err.println("ark agent: systemd may start this node again: " + e.getMessage()
+                    + ". Next: systemctl disable --now ark");
+        }
     }
 
     private static void raisePriority(Logger log) {

@@ -54,6 +54,15 @@ public record OwnUnit(Path runDir, Duration handover) {
                         .isPresent();
     }
 
+    /** Stops the unit if systemd would start this process again when it ends. Blocks for a few seconds at most. */
+    public static void preventRestart(Systemctl systemctl) throws IOException, InterruptedException {
+        if (isRestarted(systemctl)) {
+            systemctl.beginStop(ownQuestion().stream()
+                    .filter(word -> !word.equals(PROPERTIES))
+                    .toList());
+        }
+    }
+
     static boolean isRestarted(String shown, long pid) {
         var lines = shown.lines().map(String::strip).toList();
         return lines.contains("MainPID=" + pid)

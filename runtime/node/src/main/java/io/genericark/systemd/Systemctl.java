@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks systemd about units. Blocks for a few seconds at most.
+ * Asks systemd about units, and stops one. Blocks for a few seconds at most.
  *
  * @param program a path, or a name in PATH
  */
@@ -48,7 +48,17 @@ public record Systemctl(String program) {
      * @throws IOException if there is no answer; the message says why
      */
     public String showOrFail(List<String> words) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(program, "show"));
+        return call(List.of("show"), words);
+    }
+
+    /** Returns when systemd has queued the stop. */
+    void beginStop(List<String> words) throws IOException, InterruptedException {
+        var _ = call(List.of("stop", "--no-block"), words);
+    }
+
+    private String call(List<String> verb, List<String> words) throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(program));
+        command.addAll(verb);
         command.addAll(words);
         var run = CommandRun.of(command, TIME_LIMIT);
         return run.answer()

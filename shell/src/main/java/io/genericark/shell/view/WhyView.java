@@ -205,7 +205,7 @@ public record WhyView(String subject, Message answer, List<Message> facts, List<
         if (stays) {
             parts.add(
                     Message.of(
-                            "no switchback there before it has left and joined again, because an operator chose otherwise or a handover skipped it"));
+                            "no switchback there before it has left and joined again, because a move or a change of the definition passed it over"));
         }
         snapshot.view()
                 .countdown(hierarchy.key())

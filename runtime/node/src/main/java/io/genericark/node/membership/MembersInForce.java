@@ -28,11 +28,9 @@ final class MembersInForce {
         var contacts = new TreeSet<>(configured);
         contacts.retainAll(state.voters());
         contacts.remove(self);
+        // the file is needed for the first contact only, and for addresses that the state lacks
         var finds = reached.keySet().containsAll(state.voters())
                 && (!contacts.isEmpty() || state.nodes().size() == 1);
-        // once the state has the addresses, the file is needed for the first contact only
-        var same =
-                state.reconfiguration().addresses().isEmpty() ? state.voters().equals(configured) : finds;
         var awaited = new TreeSet<NodeId>();
         state.resources()
                 .values()
@@ -44,7 +42,7 @@ final class MembersInForce {
                     Message.of("{} did not take part in its recovery", words(awaited)),
                     Message.of(
                             "start ark on each, then: ark node add NAME ADDRESS; or: ark resource unextend TAG NAME")));
-        } else if (!same) {
+        } else if (!finds) {
             problems.add(Diagnostic.warning(
                     Message.of(MessageId.CONFIGURED_NODES_DIFFER),
                     Message.of(

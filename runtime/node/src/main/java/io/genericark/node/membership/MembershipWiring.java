@@ -248,7 +248,7 @@ public final class MembershipWiring {
         var left = own != null && own.presence() == MembershipState.LEFT;
         var unprotected = !UnprotectedServices.on(node.state(), node.self()).isEmpty();
         end.accept(new NodeExit(
-                NodeExit.Kind.STOPPED,
+                removal.isRemoved() ? NodeExit.Kind.REMOVED : NodeExit.Kind.STOPPED,
                 node.self()
                         + (unprotected
                                 ? " stopped; its services keep running, unprotected until it is started again"

@@ -58,9 +58,14 @@ public final class OwnRemoval {
         return hasLeft() || isRefused();
     }
 
+    /** Whether this node ends because an operator removes it. */
+    boolean isRemoved() {
+        return begun || isRefused();
+    }
+
     /** What an administrator reads when the node ends; empty when it is not removed. */
     String words() {
-        return begun || isRefused()
+        return isRemoved()
                 ? "; it is not part of the cluster any more, because an operator has removed it. To add this machine"
                         + " again, delete its state-dir first"
                 : "";

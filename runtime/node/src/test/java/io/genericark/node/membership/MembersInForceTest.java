@@ -42,6 +42,17 @@ class MembersInForceTest {
     }
 
     @Test
+    void aFileMayStillNameARemovedNode(@TempDir Path directory) throws Exception {
+        var settings = settings(
+                directory, "10.0.0.1", "{ name = node-b, address = \"10.0.0.2:7400\", paths = [\"10.0.0.2:7401\"] }");
+        var members = new TreeMap<>(settings.members());
+        assertThat(members.remove(B)).isNotNull();
+
+        assertThat(MembersInForce.problems(settings, formedOf(settings, members)))
+                .isEmpty();
+    }
+
+    @Test
     void twoSpellingsOfAnIpv6AddressAreTheSameAddress(@TempDir Path directory) throws Exception {
         var settings = settings(directory, "[fd00:70::3]");
         var members = new TreeMap<>(settings.members());
@@ -63,16 +74,17 @@ class MembersInForceTest {
         return settings(directory, "10.0.0.1");
     }
 
-    private static NodeSettings settings(Path directory, String host) throws Exception {
+    private static NodeSettings settings(Path directory, String host, String... others) throws Exception {
         var key = Files.writeString(directory.resolve("cluster.key"), "0123456789abcdef0123456789abcdef\n");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        var file = Files.writeString(directory.resolve("ark.conf"), """
+        var file =
+                Files.writeString(directory.resolve("ark.conf"), """
                 ark {
                   cluster { name = demo, key-file = cluster.key }
                   node { name = node-a, state-dir = state }
-                  nodes = [{ name = node-a, address = "%s:7400", paths = ["%s:7401"] }]
+                  nodes = [{ name = node-a, address = "%s:7400", paths = ["%s:7401"] }, %s]
                 }
-                """.formatted(host, host));
+                """.formatted(host, host, String.join(", ", others)));
         return ConfiguredNode.settings(ConfigFile.load(file).config());
     }
 }

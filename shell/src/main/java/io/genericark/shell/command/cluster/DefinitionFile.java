@@ -212,7 +212,7 @@ public final class DefinitionFile {
                     "'"
                             + name(words).replaceAll("\\p{Cntrl}", " ")
                             + "' defines nothing of a cluster. Such a file has commands as ark cluster export prints"
-                            + " them. Next: remove the line, or run the file as it is: ark -f " + name);
+                            + " them. Next: correct or remove the line");
         }
     }
 

@@ -166,7 +166,7 @@ final class Findings {
                     plan.vip() + " is not changed in " + lost,
                     "no path of available attachments, associated tables and writable routes leads from there to "
                             + plan.owner().shown(),
-                    "run `ark vip verify` to see the first wrong table");
+                    "if clients there need the VIP, complete that path; otherwise list the table in exclude-tables");
         }
     }
 
