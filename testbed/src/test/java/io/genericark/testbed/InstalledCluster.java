@@ -148,12 +148,12 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
                         .hasSameSizeAs(nodes));
     }
 
-    /** Until the node has made the last of the class-data archives that a node with shell kits needs. */
+    /** Until the node has made its last class-data archive. That is the large one of the kit-host, because the kit of the address is a jar. */
     void awaitArchives(String node) {
         eventually()
                 .atMost(Duration.ofMinutes(15))
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(on(node, "ls /opt/ark/cds")).contains("kit-host-small.jsa"));
+                .untilAsserted(() -> assertThat(on(node, "ls /opt/ark/cds")).contains("kit-host.jsa"));
     }
 
     void assertArchivesAreUsed(String node) {
@@ -161,7 +161,7 @@ final class InstalledCluster implements AutoCloseable, TestExecutionExceptionHan
                 .untilAsserted(() -> assertThat(on(
                                 node,
                                 "for pid in $(pgrep -x java); do grep -o '/opt/ark/cds/.*' /proc/$pid/maps || :; done"))
-                        .contains("agent.jsa", "guard.jsa", "kit-host-small.jsa"));
+                        .contains("agent.jsa", "guard.jsa", "kit-host.jsa"));
     }
 
     /** Asserts that there were never two owners, prints how long clients waited, and returns the nodes that have served. */
