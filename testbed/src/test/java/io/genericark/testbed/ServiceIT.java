@@ -244,6 +244,9 @@ class ServiceIT {
 
         cluster.on("node-c", "rm -r /var/lib/ark; systemctl start --no-block ark");
         cluster.on("node-a", "ark node add node-c 10.0.0.13 --timeout 4m; ark resource extend web node-c:3");
+        cluster.awaitAllOnline();
+        cluster.on("node-c", "systemctl restart ark");
+        cluster.awaitAllOnline();
     }
 
     @Test

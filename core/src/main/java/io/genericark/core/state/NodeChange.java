@@ -41,9 +41,13 @@ public record NodeChange(
         return added != null && added.presence() != MembershipState.JOINED ? Step.JOIN : Step.STOP;
     }
 
-    /** True when this node has to stop now. */
-    public boolean stops(ClusterState state, NodeId node) {
-        return node.equals(removing) && state.nodes().containsKey(node) && next(state) == Step.STOP;
+    /** True when this incarnation has to stop now. A machine that is added again replays the removal of an earlier one. */
+    public boolean stops(ClusterState state, NodeId node, long incarnation) {
+        var member = state.nodes().get(node);
+        return node.equals(removing)
+                && member != null
+                && member.incarnation() == incarnation
+                && next(state) == Step.STOP;
     }
 
     public @Nullable NodeChange without(NodeId node) {

@@ -94,8 +94,11 @@ class NodeChangesTest {
     void aNodeThatRunsStopsBeforeItsVoteIsRemoved() {
         apply(new Command.RemoveNode(C));
         assertThat(next()).isEqualTo(Step.STOP);
-        assertThat(Objects.requireNonNull(state.reconfiguration().nodes()).stops(state, C))
-                .isTrue();
+        var change = Objects.requireNonNull(state.reconfiguration().nodes());
+        assertThat(change.stops(state, C, 1)).isTrue();
+        assertThat(change.stops(state, C, 2))
+                .as("a later incarnation that replays the log")
+                .isFalse();
         apply(new Command.Leave(C, 1));
         assertThat(next()).isEqualTo(Step.REMOVE);
         apply(new Command.RemoveVoter(C));

@@ -236,7 +236,7 @@ public final class MembershipWiring {
 
     /** An operator removes this node: its resources move to other nodes first, as at every stop. */
     private void stopWhenRemoved(ClusterState state) {
-        if (removal.begins(state)) {
+        if (removal.begins(state, incarnations.newest())) {
             LOG.warn("an operator removes {} from the cluster: it hands over its resources and stops", node.self());
             node.events().post(new NodeEvent.StopRequested());
         }

@@ -37,9 +37,9 @@ public final class OwnRemoval {
     }
 
     /** True once: when this state says that the node has to stop. */
-    boolean begins(ClusterState state) {
+    boolean begins(ClusterState state, long incarnation) {
         var change = state.reconfiguration().nodes();
-        var begins = !begun && change != null && change.stops(state, self);
+        var begins = !begun && change != null && change.stops(state, self, incarnation);
         begun |= begins;
         return begins;
     }
