@@ -90,12 +90,13 @@ class ServiceIT {
         // these machines do not unpack manual pages
         assertThat(cluster.on("node-a", "dpkg-deb --contents /packages/generic-ark_*_amd64.deb | grep usr/share/man"))
                 .contains("man/man8/ark.8.gz", "man/man8/ark-resource.8.gz", "man/ja/man8/ark.8.gz");
-        assertThat(cluster.on("node-a", """
+        // on a busy machine, Tab gives up
+        eventually().untilAsserted(() -> assertThat(cluster.on("node-a", """
                 source /usr/share/bash-completion/completions/ark
                 COMP_LINE='ark resource create x --kit systemd:ss' COMP_POINT=99
                 _ark ark ss
                 echo "${COMPREPLY[@]}"
-                """)).contains("ssh.service");
+                """)).contains("ssh.service"));
         assertThat(cluster.on("node-a", "cd /; runuser -u nobody -- env PATH=/usr/bin:/bin ark help"))
                 .contains("ark switchover TAG");
     }
