@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kits for a definition file: those of the node and, for some names, those that the node lacks. The latter are as the file uses them:
@@ -29,6 +31,8 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
     private final NodeAccess node;
     private final Set<String> trusted;
     private final Map<String, Kit> answered = new HashMap<>();
+    private final Map<String, KitList> byName = new HashMap<>();
+    private @Nullable KitList ofTheNode;
     private List<String> command = List.of();
 
     /** @param trusted the names of kits that the node need not have */
@@ -64,10 +68,10 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
             return new KitList(List.of(asUsed(name)), List.of(), List.of());
         }
         if (!trusted.contains(name)) {
-            return node.kitsToUse(name);
+            return once(name, node::kitsToUse);
         }
         try {
-            var found = node.kitsFor(name);
+            var found = once(name, node::kitsFor);
             return found.kits().stream().noneMatch(kit -> kit.name().equals(name))
                     ? new KitList(List.of(asUsed(name)), List.of(), List.of())
                     : found;
@@ -79,8 +83,17 @@ final class InMemoryKits implements Function<AdminRequest, KitList> {
         }
     }
 
+    /** A file may have a thousand lines, and the node reads its kits again for each name that it does not know. */
+    private KitList once(String name, Function<String, KitList> question) {
+        return byName.computeIfAbsent(name, _ -> {
+            ofTheNode = null;
+            return question.apply(name);
+        });
+    }
+
     private KitList all() {
-        var known = node.kits();
+        var known = Objects.requireNonNullElseGet(ofTheNode, node::kits);
+        ofTheNode = known;
         var kits = new ArrayList<>(known.kits());
         trusted.stream().filter(name -> !known.names().contains(name)).forEach(name -> kits.add(asUsed(name)));
         return new KitList(kits, known.refused(), known.families(), known.unloaded());

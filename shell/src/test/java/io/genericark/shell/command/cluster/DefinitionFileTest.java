@@ -21,7 +21,9 @@ import io.genericark.shell.view.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +36,10 @@ class DefinitionFileTest {
             new NodeAccess(request -> new KitList(List.of(), List.of(), List.of()), Time.SYSTEM);
 
     private static Definition read(String text, Set<String> kits) {
+        return read(text, kits, WITHOUT_KITS);
+    }
+
+    private static Definition read(String text, Set<String> kits, NodeAccess node) {
         var state = RandomClusters.empty();
         var report = Samples.report(
                 new NodeId("node-b"), NodeReport.Quorum.YES, state.nodes().keySet());
@@ -41,8 +47,28 @@ class DefinitionFileTest {
                 text,
                 "cluster.ark",
                 new ClusterSnapshot(state, report, 0),
-                new InMemoryKits(WITHOUT_KITS, kits),
+                new InMemoryKits(node, kits),
                 ArkCommandLine::on);
+    }
+
+    @Test
+    void aLongerFileAsksTheNodeNoMoreOften() {
+        assertThat(questionsFor(30)).isEqualTo(questionsFor(3));
+    }
+
+    private static int questionsFor(int resources) {
+        var questions = new AtomicInteger();
+        var node = new NodeAccess(
+                request -> {
+                    questions.incrementAndGet();
+                    return WITHOUT_KITS.forward(request);
+                },
+                Time.SYSTEM);
+        var text = IntStream.range(0, resources)
+                .mapToObj(i -> "resource create r" + i + " --kit web\n")
+                .collect(Collectors.joining());
+        assertThat(read(text, Set.of("web"), node).resources()).hasSize(resources);
+        return questions.get();
     }
 
     @Test
