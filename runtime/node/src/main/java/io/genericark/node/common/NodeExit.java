@@ -4,7 +4,7 @@ package io.genericark.node.common;
 public record NodeExit(Kind kind, String why) {
     public enum Kind {
         STOPPED,
-        /** An operator has removed the node from the cluster, so a restart would only end in the same way. */
+        /** An operator has removed the node from the cluster: it must not be restarted. */
         REMOVED,
         HALTED,
         /** The node has discarded or replaced its log: start it again. */
