@@ -54,12 +54,22 @@ public record OwnUnit(Path runDir, Duration handover) {
                         .isPresent();
     }
 
-    /** Stops the unit if systemd would start this process again when it ends. Blocks for a few seconds at most. */
+    /**
+     * Stops the unit if systemd would start this process again when it ends. Blocks for a few seconds at most.
+     *
+     * @throws IOException if systemd does not answer, or refuses
+     */
     public static void preventRestart(Systemctl systemctl) throws IOException, InterruptedException {
-        if (isRestarted(systemctl)) {
-            systemctl.beginStop(ownQuestion().stream()
-                    .filter(word -> !word.equals(PROPERTIES))
-                    .toList());
+        if (Systemctl.isBooted()) {
+            preventRestart(systemctl, ownQuestion(), ProcessHandle.current().pid());
+        }
+    }
+
+    static void preventRestart(Systemctl systemctl, List<String> question, long pid)
+            throws IOException, InterruptedException {
+        if (!question.isEmpty() && isRestarted(systemctl.showOrFail(question), pid)) {
+            systemctl.beginStop(
+                    question.stream().filter(word -> !word.equals(PROPERTIES)).toList());
         }
     }
 

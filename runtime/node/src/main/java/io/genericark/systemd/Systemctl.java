@@ -20,6 +20,10 @@ public record Systemctl(String program) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
+    static boolean isBooted() {
+        return Files.exists(BOOTED);
+    }
+
     /** Whether this machine is about to boot again. */
     public boolean isRebooting() {
         return show(List.of("--property=Job", "--value", "reboot.target", "kexec.target"))
@@ -29,7 +33,7 @@ public record Systemctl(String program) {
 
     /** The output of {@code systemctl show}; empty when there is no answer. */
     Optional<String> show(List<String> words) {
-        if (!Files.exists(BOOTED)) {
+        if (!isBooted()) {
             return Optional.empty();
         }
         try {

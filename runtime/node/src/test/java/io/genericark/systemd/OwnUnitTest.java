@@ -1,12 +1,17 @@
 package io.genericark.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.genericark.core.Diagnostic;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,6 +57,34 @@ class OwnUnitTest {
         assertThat(OwnUnit.isRestarted("MainPID=7\nRestart=on-failure\n", 7)).isTrue();
         assertThat(OwnUnit.isRestarted("MainPID=7\nRestart=no\n", 7)).isFalse();
         assertThat(OwnUnit.isRestarted("MainPID=70\nRestart=always\n", 7)).isFalse();
+    }
+
+    @Test
+    void aUnitThatWouldRestartThisProcessIsStopped(@TempDir Path dir) throws Exception {
+        var systemctl = systemctl(dir, "echo \"$@\" >>\"$0.calls\"; echo MainPID=7; echo Restart=always");
+        var question = OwnUnit.question("0::/system.slice/ark.service");
+
+        OwnUnit.preventRestart(systemctl, question, 8);
+        assertThat(dir.resolve("systemctl.calls")).content().doesNotContain("stop --no-block");
+
+        OwnUnit.preventRestart(systemctl, question, 7);
+        assertThat(dir.resolve("systemctl.calls")).content().endsWith("stop --no-block -- ark.service\n");
+    }
+
+    @Test
+    void aSystemdThatDoesNotAnswerMayStillRestartThisProcess(@TempDir Path dir) throws Exception {
+        var systemctl = systemctl(dir, "echo Failed to connect to bus >&2; exit 1");
+
+        assertThatIOException()
+                .isThrownBy(
+                        () -> OwnUnit.preventRestart(systemctl, OwnUnit.question("0::/system.slice/ark.service"), 7))
+                .withMessageContaining("Failed to connect to bus");
+    }
+
+    private static Systemctl systemctl(Path dir, String script) throws IOException {
+        var program = Files.writeString(dir.resolve("systemctl"), "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+        return new Systemctl(program.toString());
     }
 
     @Test
