@@ -24,12 +24,14 @@ class ChecklistIT {
         Prerequisites.requireProgram("jq", "jq");
         Prerequisites.requireProgram("curl", "curl");
         var output = directory.resolve("output");
-        // without a pom.xml next to it, the launcher builds nothing
+        // with this stamp, the launcher builds nothing
         var builder = new ProcessBuilder("bash", "-ec", """
-                        mkdir testbed
-                        cp -r "$0/testbed/aws-live" testbed
-                        cp "$0"/ark{,.pl} .
-                        ln -s "$0"/build/dist/{lib,demo,plugins,cds} "$0"/{build,scripts} .
+                        mkdir build testbed
+                        cp -r "$0"/testbed/{aws-live,checkout.sh} testbed
+                        cp "$0"/{ark,ark.pl,pom.xml} .
+                        ln -s "$0"/build/dist build
+                        ln -s "$0"/{scripts,plugin-api,core,runtime,plugins,shell,dist,aws-sim} .
+                        touch build/stamp
                         exec testbed/aws-live/checklist rehearsal
                         """, Objects.requireNonNull(System.getProperty("ark.root")))
                 .directory(directory.toFile())

@@ -158,6 +158,7 @@ final class WindowsCluster implements AutoCloseable {
         try {
             test.execute();
         } catch (Throwable failure) {
+            System.err.println("---- the service\n" + new TextFile(wine.file(home(A) + "\\service.log")).text());
             for (var id : ids) {
                 var lines = log(id).lines();
                 System.err.println(lines.stream()
