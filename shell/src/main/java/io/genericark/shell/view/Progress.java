@@ -4,6 +4,7 @@ import io.genericark.core.Diagnostic;
 import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.Tag;
+import io.genericark.core.advice.ReleaseAdvice;
 import io.genericark.core.health.FencingProblems;
 import io.genericark.core.health.HealthProblems;
 import io.genericark.core.health.KitProblems;
@@ -19,10 +20,12 @@ import io.genericark.core.rules.Elections;
 import io.genericark.core.state.Hierarchies;
 import io.genericark.core.state.MembershipState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -231,7 +234,25 @@ public sealed interface Progress {
                     placement.owner(),
                     left.isEmpty() ? "" : Message.of(": still in service: {}", Names.of(left))));
         }
-        return new Done(Message.of("{} is out of service", tag));
+        return unconfirmed(snapshot, tag, Hierarchies.withAncestors(state, tag))
+                .orElse(new Done(Message.of("{} is out of service", tag)));
+    }
+
+    /** Empty when no former owner of the hierarchy may still run one of these members. */
+    static Optional<Progress> unconfirmed(ClusterSnapshot snapshot, Tag hierarchy, Collection<Tag> members) {
+        for (var node : snapshot.state().nodes().values()) {
+            for (var member : members) {
+                if (node.mayRun(member)) {
+                    return Optional.of(new Failed(Message.of(
+                            "{} may still run on {}. Next: {}",
+                            member,
+                            node.id(),
+                            ReleaseAdvice.left(node, member).text())));
+                }
+            }
+        }
+        var awaited = ReleaseProblems.awaited(snapshot.view(), hierarchy);
+        return awaited.isEmpty() ? Optional.empty() : Optional.of(new Going(awaited));
     }
 
     /** Until all joined nodes have written a pushed kit; the others write it when they join. */

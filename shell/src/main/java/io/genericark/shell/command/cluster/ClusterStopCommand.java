@@ -100,12 +100,6 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
         for (var blocked : ReleaseProblems.blocked(state, name)) {
             return Optional.of(new Progress.Failed(blocked.message()));
         }
-        for (var node : state.nodes().values()) {
-            if (hierarchy.members().stream().anyMatch(node::mayRun)) {
-                return Optional.of(new Progress.Failed(
-                        Message.of("{} may still run on {}. Next: {}", name, node.id(), "ark status")));
-            }
-        }
         if (placement.phase() == Phase.UNPROTECTED) {
             return Optional.of(new Progress.Failed(
                     ServiceProblems.unprotected(snapshot.view(), name).message()));
@@ -114,7 +108,6 @@ final class ClusterStopCommand extends Subcommand implements Callable<Integer> {
             return Optional.of(
                     new Progress.Going(Message.of("{} is being removed on {}{}", name, placement.owner(), "")));
         }
-        var awaited = ReleaseProblems.awaited(snapshot.view(), name);
-        return awaited.isEmpty() ? Optional.empty() : Optional.of(new Progress.Going(awaited));
+        return Progress.unconfirmed(snapshot, name, hierarchy.members());
     }
 }
