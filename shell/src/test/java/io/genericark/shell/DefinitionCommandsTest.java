@@ -28,7 +28,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -526,24 +528,80 @@ class DefinitionCommandsTest {
 
     @Test
     void anOldBackupWithAColocationInsideOfAServiceIsRestored() throws Exception {
-        var definition = List.of(
+        var file = oldBackup(
                 "resource create shop --kit web --extend node-a:1",
                 "resource create cache --kit web --extend node-a:1",
                 "resource depend shop cache",
                 "resource set shop --policy only-with=cache");
-        define();
-        var file = dir.resolve("old.backup");
-        ok("cluster", "backup", file.toString());
-        var made = BackupText.parse(Files.readString(file), "old.backup");
-        Files.writeString(
-                file,
-                BackupText.of(new Backup(
-                        made.cluster(), made.madeAt(), "0.4.0", made.nodes(), definition, made.kits(), made.others())));
 
-        var restored = onOther("cluster", "restore", file.toString(), "--yes");
+        var restored = onOther("cluster", "restore", file, "--yes");
 
         assertThat(restored.code()).as(restored.err()).isZero();
         assertThat(other.state().dependencies()).containsExactly(new Dependency(new Tag("shop"), new Tag("cache")));
+    }
+
+    @Test
+    void whatARemovedNodeHasLeftKeepsNoExportFromBeingApplied() throws IOException {
+        ok(
+                "cluster",
+                "set",
+                "fencing",
+                Samples.POWER_SWITCH,
+                "node-b/cidr_netmask=2",
+                "node-c/cidr_netmask=3",
+                "--no-wait");
+        ok("kit", "push", "web", "--to", "node-a,node-c");
+        Stream.of(FakeCluster.A, FakeCluster.B).forEach(node -> cluster.submit(new Command.ConfirmVoters(node, 1, 1)));
+        cluster.lose(FakeCluster.C);
+        cluster.submit(new Command.RemoveVoter(FakeCluster.C));
+        assertThat(cluster.state().nodes()).doesNotContainKey(FakeCluster.C);
+
+        var exported = ark("cluster", "export").out();
+
+        assertThat(exported).contains("node-b/cidr_netmask=2", "--to node-a").doesNotContain("node-c");
+        ok(
+                "cluster",
+                "apply",
+                Files.writeString(dir.resolve("demo.ark"), exported).toString(),
+                "--plan");
+    }
+
+    @Test
+    void aBackupThatNamesARemovedNodeIsRestored() throws Exception {
+        var file = oldBackup(
+                "kit push web --to node-a,node-x",
+                "cluster set fencing power --mode after node-a/cidr_netmask=1 node-y/cidr_netmask=2",
+                "resource create shop --kit web --extend node-a:1 --param node-z/port=81");
+
+        var restored = onOther("cluster", "restore", file, "--yes", "--fencing");
+
+        assertThat(restored.code()).as(restored.err()).isZero();
+        assertThat(Objects.requireNonNull(other.state().fencing()).settings().nodeParameters())
+                .containsOnlyKeys(FakeCluster.A);
+        assertThat(other.state().resources()).containsOnlyKeys(new Tag("shop"));
+    }
+
+    @Test
+    void aPriorityOfANodeThatARecoveryHasLeftOutNeedsAPlace() throws Exception {
+        var file = oldBackup("resource create shop --kit web --extend node-a:1,node-x:2");
+
+        assertThat(onOther("cluster", "restore", file, "--yes").err()).contains("--node node-x=NODE");
+        var restored = onOther("cluster", "restore", file, "--yes", "--node", "node-x=node-b");
+
+        assertThat(restored.code()).as(restored.err()).isZero();
+        assertThat(Objects.requireNonNull(other.state().resources().get(new Tag("shop")))
+                        .priorities())
+                .isEqualTo(Map.of(FakeCluster.A, 1, FakeCluster.B, 2));
+    }
+
+    private String oldBackup(String... definition) throws Exception {
+        var file = dir.resolve("old.backup");
+        define();
+        ok("cluster", "backup", file.toString());
+        var made = BackupText.parse(Files.readString(file), "old.backup");
+        var old = new Backup(
+                made.cluster(), made.madeAt(), "0.4.0", made.nodes(), List.of(definition), made.kits(), made.others());
+        return Files.writeString(file, BackupText.of(old)).toString();
     }
 
     @Test

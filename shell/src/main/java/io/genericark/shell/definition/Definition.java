@@ -58,7 +58,10 @@ public record Definition(
     /** The whole definition of a cluster; it leaves nothing open. */
     public static Definition of(ClusterState state) {
         var pushed = new TreeMap<String, Push>();
-        state.kits().pushed().forEach((name, kit) -> pushed.put(name, Push.of(kit)));
+        state.kits()
+                .pushed()
+                .forEach((name, kit) ->
+                        pushed.put(name, Push.of(kit).among(state.nodes().keySet())));
         var resources = new TreeMap<Tag, Resource>();
         var goals = new TreeMap<Tag, DesiredState>();
         var monitoring = new TreeMap<Tag, Monitoring>();
@@ -84,7 +87,14 @@ public record Definition(
                 modes,
                 rulesOf(state),
                 replication,
-                state.fencing() == null ? null : state.fencing().settings());
+                fencingOf(state));
+    }
+
+    /** Without the parameters of nodes that were removed, which no command could set again. */
+    static @Nullable FencingSettings fencingOf(ClusterState state) {
+        return state.fencing() == null
+                ? null
+                : onNodes(state.fencing().settings(), node -> Optional.of(node).filter(state.nodes()::containsKey));
     }
 
     /** Without the colocations between resources of one service. A later dependency has made those void, and no command could set them again. */
@@ -143,14 +153,16 @@ public record Definition(
                 moved(modes, place),
                 new PlacementRules(moved(rules.sites(), place), rules.failover(), rules.colocations()),
                 replication,
-                fencing == null
-                        ? null
-                        : new FencingSettings(
-                                fencing.kit(),
-                                fencing.mode(),
-                                fencing.timeoutMillis(),
-                                fencing.parameters(),
-                                moved(fencing.nodeParameters(), place)));
+                fencing == null ? null : onNodes(fencing, place));
+    }
+
+    private static FencingSettings onNodes(FencingSettings fencing, Function<NodeId, Optional<NodeId>> place) {
+        return new FencingSettings(
+                fencing.kit(),
+                fencing.mode(),
+                fencing.timeoutMillis(),
+                fencing.parameters(),
+                moved(fencing.nodeParameters(), place));
     }
 
     private static SortedMap<NodeId, NodeId> setOf(SortedSet<NodeId> nodes) {

@@ -37,8 +37,7 @@ record DefinitionChanges(DryRunChanges changes, NodeId here, Definition wanted, 
     }
 
     void fencing() {
-        var fencing = changes.state().fencing();
-        var now = fencing == null ? null : fencing.settings();
+        var now = Definition.fencingOf(changes.state());
         var next = wanted.fencing();
         if (next != null && !next.equals(now)) {
             changes.add(

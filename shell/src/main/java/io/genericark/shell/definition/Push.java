@@ -6,6 +6,7 @@ import io.genericark.core.kit.PushedFile;
 import io.genericark.core.kit.PushedKit;
 import io.genericark.core.rules.KitCompatibility;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,6 +31,13 @@ public record Push(SortedSet<NodeId> to, SortedSet<String> helpers) {
                         !KitCompatibility.baseName(path.split("/", 2)[0]).equals(kit.name()))
                 .forEach(helpers::add);
         return new Push(kit.to(), helpers);
+    }
+
+    /** Without the nodes that were removed. If all were, they stay: an empty list would mean every node. */
+    Push among(Set<NodeId> members) {
+        var present = new TreeSet<>(to);
+        present.retainAll(members);
+        return present.isEmpty() ? this : new Push(present, helpers);
     }
 
     /** The command that distributes it from this node. Without contents: the node reads the files. */

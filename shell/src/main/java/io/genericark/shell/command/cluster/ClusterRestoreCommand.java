@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -227,10 +226,7 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
 
     /** What the backup defines, for the nodes of this cluster. */
     private Definition definition(Backup backup, ClusterSnapshot snapshot) {
-        var members = new TreeMap<NodeId, NodeRole>();
-        backup.nodes()
-                .forEach((node, role) ->
-                        members.put(new NodeId(node), role.equals("WITNESS") ? NodeRole.WITNESS : NodeRole.VOTER));
+        var members = BackupNodes.of(backup);
         var used = new HashSet<String>();
         backup.kits().forEach(kit -> used.add(kit.name()));
         backup.definition().forEach(line -> kit(line).ifPresent(used::add));
@@ -238,7 +234,14 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
         var text = String.join("\n", backup.definition());
         var old = DefinitionFile.ofBackup(
                 text, "the definition in " + file, new InMemoryCluster(snapshot, members, kits), kits, grammar);
-        return old.onNodes(node -> place(node, snapshot));
+        return old.onNodes(node -> {
+            var isNeeded = backup.nodes().containsKey(node.value()) || members.get(node) == NodeRole.VOTER;
+            return isNeeded
+                            || places.containsKey(node.value())
+                            || snapshot.state().nodes().containsKey(node)
+                    ? place(node, snapshot)
+                    : Optional.empty();
+        });
     }
 
     /** The kit that a line of a definition names. */

@@ -1,0 +1,52 @@
+package io.genericark.shell.command.cluster;
+
+import io.genericark.core.NodeId;
+import io.genericark.core.state.NodeRole;
+import io.genericark.shell.backup.Backup;
+import io.genericark.shell.command.common.NodeParameters;
+import io.genericark.shell.command.syntax.Extensions;
+import io.genericark.shell.command.syntax.FencingSyntax;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The nodes for which the definition in a backup was written. Pure. */
+final class BackupNodes {
+    private BackupNodes() {}
+
+    /**
+     * The members, and the former members that the definition still names: in fencing parameters or a push up to version 0.4.0, and in
+     * priorities after {@code ark cluster recover}. A former member counts as a witness unless it has a priority.
+     */
+    static SortedMap<NodeId, NodeRole> of(Backup backup) {
+        var nodes = new TreeMap<NodeId, NodeRole>();
+        backup.nodes()
+                .forEach((node, role) ->
+                        nodes.put(new NodeId(node), role.equals("WITNESS") ? NodeRole.WITNESS : NodeRole.VOTER));
+        var lines = DefinitionFile.roughLines(String.join("\n", backup.definition()));
+        lines.stream()
+                .flatMap(words -> value(words, "--extend").stream())
+                .flatMap(priorities -> Extensions.parse(priorities).keySet().stream())
+                .forEach(node -> nodes.putIfAbsent(node, NodeRole.VOTER));
+        lines.stream().flatMap(BackupNodes::named).forEach(node -> nodes.putIfAbsent(node, NodeRole.WITNESS));
+        return nodes;
+    }
+
+    private static Stream<NodeId> named(List<String> words) {
+        if (words.stream().limit(3).toList().equals(List.of("cluster", "set", "fencing"))) {
+            var parameters =
+                    words.stream().filter(word -> word.indexOf('=') > 0).toList();
+            return NodeParameters.split(FencingSyntax.split(parameters)).byNode().keySet().stream();
+        }
+        return value(words, "--to").stream()
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .map(NodeId::new);
+    }
+
+    private static Optional<String> value(List<String> words, String option) {
+        var at = words.indexOf(option);
+        return at >= 0 && at + 1 < words.size() ? Optional.of(words.get(at + 1)) : Optional.empty();
+    }
+}
