@@ -108,6 +108,21 @@ class InitTest {
     }
 
     @Test
+    void aJoinFileMayListANodeThatWasRemoved() throws Exception {
+        first();
+        var join = joinFile().toString();
+
+        assertThat(init("b", "--join", join, "--node", "node-b=" + address(2)).err())
+                .contains("already lists node-b", "choose another name", "delete its line");
+        assertThat(init("b", "--join", join, "--node", "node-d=" + address(1)).err())
+                .contains("already lists node-b", "choose another address", "delete its line");
+
+        var again = init("b", "--join", join, "--node", "node-b=" + address(1));
+        assertThat(again.code()).as(again.err()).isZero();
+        assertThat(ConfigFile.load(dir.resolve("b/ark.conf")).config().nodes()).hasSize(2);
+    }
+
+    @Test
     void withoutATerminalTheMissingOptionsAreNamed() {
         var ran = init("a", "--cluster", "office");
         assertThat(ran.code()).isEqualTo(Exit.USAGE.code());

@@ -2,11 +2,15 @@ package io.genericark.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.genericark.admin.AdminReply;
+import io.genericark.core.Message;
 import io.genericark.core.NodeId;
 import io.genericark.core.command.Command;
 import io.genericark.core.state.NodeAddress;
 import io.genericark.core.state.NodeRole;
+import io.genericark.shell.session.Console;
 import io.genericark.shell.session.Exit;
+import io.genericark.shell.session.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,6 +68,33 @@ class NodeChangeTest {
         assertThat(status()).contains("node-c is being removed", "to undo it: ark node add node-c");
         assertThat(ark("node", "add", "node-c").out()).contains("node-c is a node of the cluster");
         assertThat(cluster.state().reconfiguration().nodes()).isNull();
+    }
+
+    @Test
+    void aNodeThatEndsForItsOwnRemovalSendsTheOperatorToAnotherOne() {
+        var untilTheNodeEnds = new Time() {
+            @Override
+            public long nowMillis() {
+                return 0;
+            }
+
+            @Override
+            public void pause(long millis) {
+                cluster.answerNext(new AdminReply.Failed(AdminReply.Failure.UNAVAILABLE, Message.of("it ends")));
+            }
+        };
+
+        var ran = Ran.as(
+                Console.Person.NOBODY,
+                untilTheNodeEnds,
+                dir.resolve("admin.sock"),
+                "node",
+                "remove",
+                "node-b",
+                "--yes");
+
+        assertThat(ran.code()).isEqualTo(Exit.UNREACHABLE.code());
+        assertThat(ran.err()).contains("this node was being removed", "on another node: ark node list");
     }
 
     @Test

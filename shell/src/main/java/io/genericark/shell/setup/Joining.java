@@ -72,9 +72,27 @@ public record Joining(JoinFile file, String from) {
             throw new IllegalArgumentException(
                     "with --join you add this machine only. Next: run ark init on each new machine, with its own --node");
         }
+        if (file.cluster().nodes().contains(news.getFirst())) {
+            return known(
+                    place,
+                    Optional.of(news.getFirst().name()),
+                    here); // the file may list a node that was removed since
+        }
+        requireUnused(news.getFirst());
         var all = file.cluster().with(news.getFirst()).withoutStore();
         var self = OwnEntry.find(all, Optional.of(news.getFirst().name()), here).orElseThrow();
         return new NodePlan(place, all, self, file.key(), Origin.ADDED);
+    }
+
+    private void requireUnused(NodeEntry added) {
+        for (var listed : file.cluster().nodes()) {
+            var hasName = listed.name().equals(added.name());
+            if (hasName || listed.address().equals(added.address())) {
+                throw new IllegalArgumentException("the file already lists " + listed.name() + " at " + listed.address()
+                        + ". Next: choose another " + (hasName ? "name" : "address") + "; or, if " + listed.name()
+                        + " was removed, delete its line from the file");
+            }
+        }
     }
 
     /** The ports that the cluster uses. */

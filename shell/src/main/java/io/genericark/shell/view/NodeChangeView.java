@@ -59,6 +59,11 @@ public final class NodeChangeView {
                 .orElse(new Progress.Done(Message.of("{} is a node of the cluster, in place of {}", node, old)));
     }
 
+    public static boolean removesAnsweringNode(ClusterSnapshot snapshot) {
+        var change = snapshot.state().reconfiguration().nodes();
+        return change != null && snapshot.report().node().equals(change.removing());
+    }
+
     /** Until the node is removed. */
     public static Progress removed(ClusterSnapshot snapshot, NodeId node) {
         var change = snapshot.state().reconfiguration().nodes();

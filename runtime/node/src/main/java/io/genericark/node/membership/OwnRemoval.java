@@ -58,9 +58,14 @@ public final class OwnRemoval {
         return hasLeft() || isRefused();
     }
 
-    /** Whether this node ends because an operator removes it. */
+    /** Whether this node ends because an operator removes it. After a removal that was undone, it ends as at any stop. */
     boolean isRemoved() {
-        return begun || isRefused();
+        return (begun && !isUndone(replicatedState.state())) || isRefused();
+    }
+
+    private boolean isUndone(ClusterState state) {
+        var change = state.reconfiguration().nodes();
+        return state.nodes().containsKey(self) && (change == null || !self.equals(change.removing()));
     }
 
     /** What an administrator reads when the node ends; empty when it is not removed. */

@@ -15,6 +15,7 @@ import io.genericark.shell.dryrun.Impact;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
+import io.genericark.shell.view.NodeChangeView;
 import io.genericark.shell.view.Progress;
 import io.genericark.shell.view.StopWarnings;
 import java.util.ArrayList;
@@ -313,9 +314,11 @@ public final class CommandSubmitter {
             throws InterruptedException {
         var line = new ProgressLine(ark.console());
         var began = ark.console().time().nowMillis();
+        Optional<ClusterSnapshot> last = Optional.empty();
         while (true) {
             var asked = ark.console().time().nowMillis();
-            var snapshot = ark.node().snapshot();
+            var snapshot = snapshotAfter(last);
+            last = Optional.of(snapshot);
             var tookMillis = ark.console().time().nowMillis() - asked;
             var progress = snapshot.state().index() < index
                     ? new Progress.Going("accepted; this node has not applied it yet")
@@ -344,6 +347,20 @@ public final class CommandSubmitter {
             var most = Math.clamp(4 * tookMillis, CHECK_EVERY_MILLIS, LONGEST_PAUSE_MILLIS);
             var least = Math.clamp(4 * (now - asked), SHORTEST_PAUSE_MILLIS, most);
             ark.console().time().pauseUntilEvent(snapshot.state().index(), least, most);
+        }
+    }
+
+    /** A node that is being removed ends before it could report the result. */
+    private ClusterSnapshot snapshotAfter(Optional<ClusterSnapshot> last) {
+        try {
+            return ark.node().snapshot();
+        } catch (CommandFailure e) {
+            if (e.exit() == Exit.UNREACHABLE
+                    && last.filter(NodeChangeView::removesAnsweringNode).isPresent()) {
+                throw Exit.UNREACHABLE.failure(
+                        "this node was being removed, and has stopped answering. Next, to see the result, on another node: ark node list");
+            }
+            throw e;
         }
     }
 
