@@ -6,6 +6,10 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,6 +20,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.IOUtils;
 
 /**
  * Which nodes vote in the group, and which {@link PassiveVoter}. Thread-safe.
@@ -74,27 +79,51 @@ public final class VoterSet {
      * Makes these peers the voters, and leaves passive ones as they are. Blocks until the change is committed; a peer that is new among them is brought up to
      * date first.
      *
+     * @param appendEntry writes any entry to the log, and is called repeatedly while the change lasts. Ratis learns how far a new peer is
+     *     only from an entry that the peer accepts. If an attempt that timed out has delivered all entries, Ratis would wait for ever.
      * @throws IOException when the change failed or its result is unknown; check {@link #committed} again
      */
-    public void change(Set<PeerId> voters) throws IOException {
-        change(Stream.concat(
-                voters.stream().map(peer -> RatisTuning.peer(settings, peer)),
-                currentPeers().filter(peer -> !settings.isNode(id(peer)))));
+    public void change(Set<PeerId> voters, Runnable appendEntry) throws IOException {
+        change(
+                Stream.concat(
+                        voters.stream().map(peer -> RatisTuning.peer(settings, peer)),
+                        currentPeers().filter(peer -> !settings.isNode(id(peer)))),
+                appendEntry);
     }
 
-    /** Makes these the passive voters, and leaves the nodes as they are. Blocks until the change is committed. */
-    public void changePassive(Set<PeerId> voters) throws IOException {
-        change(Stream.concat(
-                currentPeers().filter(peer -> settings.isNode(id(peer))),
-                voters.stream().map(RatisTuning::passivePeer)));
+    /** Makes these the passive voters, and leaves the nodes as they are. Otherwise like {@link #change}. */
+    public void changePassive(Set<PeerId> voters, Runnable appendEntry) throws IOException {
+        change(
+                Stream.concat(
+                        currentPeers().filter(peer -> settings.isNode(id(peer))),
+                        voters.stream().map(RatisTuning::passivePeer)),
+                appendEntry);
     }
 
-    private void change(Stream<RaftPeer> voters) throws IOException {
+    private void change(Stream<RaftPeer> voters, Runnable appendEntry) throws IOException {
         var all = voters.toList();
-        RaftClientReply reply = server.setConfiguration(new SetConfigurationRequest(
-                client, division.getId(), division.getGroup().getGroupId(), calls.incrementAndGet(), all));
+        RaftClientReply reply = await(
+                server.setConfigurationAsync(new SetConfigurationRequest(
+                        client, division.getId(), division.getGroup().getGroupId(), calls.incrementAndGet(), all)),
+                appendEntry);
         if (!reply.isSuccess()) {
             throw new IOException("the voters could not be changed to " + names(all), reply.getException());
+        }
+    }
+
+    private RaftClientReply await(CompletableFuture<RaftClientReply> reply, Runnable meanwhile) throws IOException {
+        long everyMillis = RatisTuning.requestTimeout(settings).multipliedBy(2).toMillis();
+        while (true) {
+            try {
+                return reply.get(everyMillis, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException notYet) {
+                meanwhile.run();
+            } catch (ExecutionException e) {
+                throw IOUtils.toIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw IOUtils.toInterruptedIOException("the change of the voters was interrupted", e);
+            }
         }
     }
 

@@ -250,10 +250,14 @@ public final class Trio implements AutoCloseable {
      * Makes these the voters, as soon as there is a leader that can. A peer that waits to be added knows no leader.
      */
     void vote(Set<PeerId> voters) throws IOException {
+        vote(voters, () -> {});
+    }
+
+    void vote(Set<PeerId> voters, Runnable appendEntry) throws IOException {
         await().atMost(LIMIT)
                 .until(this::readyLeader, Optional::isPresent)
                 .orElseThrow()
-                .change(voters);
+                .change(voters, appendEntry);
     }
 
     private Optional<VoterSet> readyLeader() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.genericark.store.voter.PeerId;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -65,6 +66,32 @@ class VoterSetTest {
             others.remove(leaving);
             trio.vote(others);
             assertThat(trio.peer(trio.leader()).voters().committed()).contains(others);
+        }
+    }
+
+    @Test
+    void aPeerThatGotTheWholeLogInAFailedAttemptIsAddedToAnIdleLog() throws Exception {
+        try (Trio trio = Trio.started(root, NO_SNAPSHOT)) {
+            trio.submitMany(trio.leader(), "before", 3);
+            PeerId fourth = trio.alsoOne("n4");
+            Set<PeerId> four = Set.copyOf(trio.ids());
+            trio.alsoOne("never-runs");
+            trio.start(fourth);
+            await().atMost(Trio.LIMIT).until(() -> {
+                assertThatThrownBy(() -> trio.vote(Set.copyOf(trio.ids()))).isInstanceOf(IOException.class);
+                return !trio.journal(fourth).commands().isEmpty();
+            });
+
+            await().atMost(Trio.LIMIT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> {
+                        trio.vote(four, () -> {
+                            var _ = trio.peer(trio.ids().getFirst()).submit(Journal.bytes("anything"), Trio.LIMIT);
+                        });
+                        return true;
+                    });
+
+            assertThat(trio.peer(fourth).hasVote()).isTrue();
         }
     }
 

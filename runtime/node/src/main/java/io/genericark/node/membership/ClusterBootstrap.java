@@ -67,7 +67,7 @@ public final class ClusterBootstrap implements AutoCloseable {
     private final Surroundings surroundings;
     private final PeerHellos hellos = new PeerHellos();
     private final SavedAddresses addresses = new SavedAddresses(Thread::startVirtualThread);
-    private final VoterRepair repair = new VoterRepair(this::passSoon);
+    private final VoterRepair repair;
     private final HelloSender helloSender;
     private final FirstCommand firstCommand;
     private final Optional<FoundingStore> founding;
@@ -114,6 +114,7 @@ public final class ClusterBootstrap implements AutoCloseable {
         this.incarnations = incarnations;
         this.file = file;
         this.surroundings = surroundings;
+        repair = new VoterRepair(surroundings.log(), this::passSoon);
         this.own = read();
         if (!own.hasLog() || (founders.size() == 1 && own.store() == null)) {
             surroundings.address().confirm();

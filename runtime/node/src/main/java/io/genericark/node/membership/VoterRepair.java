@@ -2,10 +2,13 @@ package io.genericark.node.membership;
 
 import io.genericark.consensus.RatisConsensus;
 import io.genericark.core.NodeId;
+import io.genericark.core.command.Command;
 import io.genericark.heartbeat.Datagram.Hello;
 import io.genericark.heartbeat.Datagram.Standing;
+import io.genericark.node.common.Ports;
 import io.genericark.store.voter.PeerId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,9 +28,11 @@ final class VoterRepair {
 
     private final AtomicBoolean changing = new AtomicBoolean();
     private final Runnable whenChanged;
+    private final Ports.Log log;
 
     /** @param whenChanged begins the next pass; must not block */
-    VoterRepair(Runnable whenChanged) {
+    VoterRepair(Ports.Log log, Runnable whenChanged) {
+        this.log = log;
         this.whenChanged = whenChanged;
     }
 
@@ -74,7 +79,10 @@ final class VoterRepair {
     void passStore(RatisConsensus consensus, Set<PeerId> wanted) {
         var present = consensus.voters().committedPassive();
         if (present.isPresent() && !present.get().equals(wanted) && !changing.get()) {
-            change(wanted, () -> consensus.voters().changePassive(wanted), "the stores in the log are now " + wanted);
+            change(
+                    wanted,
+                    () -> consensus.voters().changePassive(wanted, this::appendEntry),
+                    "the stores in the log are now " + wanted);
         }
     }
 
@@ -83,7 +91,12 @@ final class VoterRepair {
     }
 
     private void change(RatisConsensus consensus, Set<PeerId> voters, String done) {
-        change(voters, () -> consensus.voters().change(voters), done);
+        change(voters, () -> consensus.voters().change(voters, this::appendEntry), done);
+    }
+
+    /** Every version rejects an empty batch, so its entry changes nothing. */
+    private void appendEntry() {
+        log.propose(new Command.Batch(List.of()));
     }
 
     private void change(Set<PeerId> voters, Change change, String done) {

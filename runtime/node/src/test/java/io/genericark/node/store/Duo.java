@@ -78,7 +78,8 @@ final class Duo implements AutoCloseable {
     /** The same for an object that the peers know already. */
     void addObjectAgain() throws Exception {
         PeerId leader = peers.leader();
-        peers.peer(leader).voters().changePassive(Set.of(PassiveVoter.named(STORE)));
+        peers.peer(leader).voters().changePassive(Set.of(PassiveVoter.named(STORE)), () -> {});
+
         await().atMost(LIMIT).until(() -> hasFollowed(leader));
     }
 
@@ -92,7 +93,7 @@ final class Duo implements AutoCloseable {
     }
 
     void removeObject() throws Exception {
-        peers.peer(peers.leader()).voters().changePassive(Set.of());
+        peers.peer(peers.leader()).voters().changePassive(Set.of(), () -> {});
     }
 
     private boolean hasFollowed(PeerId leader) {
