@@ -65,6 +65,13 @@ class MemoryLimitIT {
         eventually().pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> inGuest("true"));
         inGuest("systemctl start ark");
         cluster.awaitAllOnline();
+        // an emulated CPU needs minutes to load the kits
+        eventually()
+                .atMost(Duration.ofMinutes(10))
+                .pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(() -> assertThat(cluster.on("node-b", "ark node show node-a || true"))
+                        .containsPattern("running, \\d+ kits")
+                        .doesNotContain("ARK5218"));
         cluster.on("node-b", "ark restore web --on node-a --timeout 8m");
         cluster.watch(Duration.ofMillis(500), directory.resolve("answers"));
         var processes = inGuest("pgrep -x java");
