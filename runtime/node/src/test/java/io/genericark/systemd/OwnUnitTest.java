@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class OwnUnitTest {
     }
 
     @Test
+    @Tag("ci")
     void aUnitThatWouldRestartThisProcessIsStopped(@TempDir Path dir) throws Exception {
         var systemctl = systemctl(dir, "echo \"$@\" >>\"$0.calls\"; echo MainPID=7; echo Restart=always");
         var question = OwnUnit.question("0::/system.slice/ark.service");
@@ -72,6 +74,7 @@ class OwnUnitTest {
     }
 
     @Test
+    @Tag("ci")
     void aSystemdThatDoesNotAnswerMayStillRestartThisProcess(@TempDir Path dir) throws Exception {
         var systemctl = systemctl(dir, "echo Failed to connect to bus >&2; exit 1");
 
