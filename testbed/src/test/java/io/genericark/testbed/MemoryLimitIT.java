@@ -60,18 +60,17 @@ class MemoryLimitIT {
         cluster.on("node-a", InstalledCluster.commandsForThreeNodes().replace("--cluster", "--timing wan --cluster"));
         cluster.awaitAllOnline();
         cluster.on("node-a", RESOURCES);
+        cluster.awaitArchives("node-a"); // the kernel would first kill the process that makes one
         cluster.machines().off("node-a");
         cluster.machines().emulate("node-a");
         eventually().pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> inGuest("true"));
         inGuest("systemctl start ark");
         cluster.awaitAllOnline();
-        // an emulated CPU needs minutes to load the kits
+        // refused until the emulated CPU has loaded the kits
         eventually()
                 .atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(3))
-                .untilAsserted(() -> assertThat(cluster.on("node-b", "ark node show node-a || true"))
-                        .containsPattern("running, \\d+ kits")
-                        .doesNotContain("ARK5218"));
+                .untilAsserted(() -> cluster.on("node-b", "ark restore web --on node-a --no-wait"));
         cluster.on("node-b", "ark restore web --on node-a --timeout 8m");
         cluster.watch(Duration.ofMillis(500), directory.resolve("answers"));
         var processes = inGuest("pgrep -x java");
