@@ -72,15 +72,13 @@ public record Joining(JoinFile file, String from) {
             throw new IllegalArgumentException(
                     "with --join you add this machine only. Next: run ark init on each new machine, with its own --node");
         }
-        if (file.cluster().nodes().contains(news.getFirst())) {
-            return known(
-                    place,
-                    Optional.of(news.getFirst().name()),
-                    here); // the file may list a node that was removed since
+        var added = news.getFirst();
+        if (file.cluster().nodes().contains(added)) { // the file may list a node that was removed since
+            return known(place, Optional.of(added.name()), here);
         }
-        requireUnused(news.getFirst());
-        var all = file.cluster().with(news.getFirst()).withoutStore();
-        var self = OwnEntry.find(all, Optional.of(news.getFirst().name()), here).orElseThrow();
+        requireUnused(added);
+        var all = file.cluster().with(added).withoutStore();
+        var self = OwnEntry.find(all, Optional.of(added.name()), here).orElseThrow();
         return new NodePlan(place, all, self, file.key(), Origin.ADDED);
     }
 

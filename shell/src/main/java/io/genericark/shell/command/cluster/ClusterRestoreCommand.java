@@ -25,7 +25,6 @@ import io.genericark.shell.definition.ChangePlan;
 import io.genericark.shell.definition.ChangePlan.NewParameters;
 import io.genericark.shell.definition.Definition;
 import io.genericark.shell.definition.Surplus;
-import io.genericark.shell.line.Words;
 import io.genericark.shell.session.CommandFailure;
 import io.genericark.shell.session.Exit;
 import io.genericark.shell.view.ClusterSnapshot;
@@ -35,7 +34,6 @@ import io.genericark.text.WrittenCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -226,11 +224,8 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
 
     /** What the backup defines, for the nodes of this cluster. */
     private Definition definition(Backup backup, ClusterSnapshot snapshot) {
-        var members = BackupNodes.of(backup);
-        var used = new HashSet<String>();
-        backup.kits().forEach(kit -> used.add(kit.name()));
-        backup.definition().forEach(line -> kit(line).ifPresent(used::add));
-        var kits = new InMemoryKits(ark().node(), used);
+        var members = BackupNames.nodes(backup);
+        var kits = new InMemoryKits(ark().node(), BackupNames.kits(backup));
         var text = String.join("\n", backup.definition());
         var old = DefinitionFile.ofBackup(
                 text, "the definition in " + file, new InMemoryCluster(snapshot, members, kits), kits, grammar);
@@ -242,16 +237,6 @@ final class ClusterRestoreCommand extends Subcommand implements Callable<Integer
                     ? place(node, snapshot)
                     : Optional.empty();
         });
-    }
-
-    /** The kit that a line of a definition names. */
-    private static Optional<String> kit(String line) {
-        var words = Words.of(line.endsWith("\\") ? line.substring(0, line.length() - 1) : line);
-        if (words.size() > 3 && words.subList(0, 3).equals(List.of("cluster", "set", "fencing"))) {
-            return Optional.of(words.get(3));
-        }
-        var option = words.indexOf("--kit");
-        return option >= 0 && option + 1 < words.size() ? Optional.of(words.get(option + 1)) : Optional.empty();
     }
 
     /** The node of this cluster that takes the place of one in the backup; empty if none does. */
