@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
 final class VoterRepair {
     private static final Logger LOG = LoggerFactory.getLogger(VoterRepair.class);
 
+    /** Every version rejects it, so its entry changes nothing. */
+    static final Command EMPTY_BATCH = new Command.Batch(List.of());
+
     private final AtomicBoolean changing = new AtomicBoolean();
     private final Runnable whenChanged;
     private final Ports.Log log;
@@ -94,9 +97,8 @@ final class VoterRepair {
         change(voters, () -> consensus.voters().change(voters, this::appendEntry), done);
     }
 
-    /** Every version rejects an empty batch, so its entry changes nothing. */
     private void appendEntry() {
-        log.propose(new Command.Batch(List.of()));
+        log.propose(EMPTY_BATCH);
     }
 
     private void change(Set<PeerId> voters, Change change, String done) {
