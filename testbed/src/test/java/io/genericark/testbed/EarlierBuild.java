@@ -94,6 +94,14 @@ final class EarlierBuild {
         }
     }
 
+    /** The annotation processor that writes the builders of records, with its annotations. The distribution ships neither. */
+    private static String recordBuilderProcessor() {
+        return Stream.of(Objects.requireNonNull(System.getProperty("java.class.path"))
+                        .split(":", -1))
+                .filter(jar -> jar.contains("/record-builder-") || jar.contains("/javapoet-"))
+                .collect(Collectors.joining(":"));
+    }
+
     private static boolean isLibrary(String file) {
         if (!file.endsWith(".jar")) {
             return false;
@@ -132,12 +140,13 @@ final class EarlierBuild {
                         javac.toString(),
                         "-J-XX:TieredStopAtLevel=1",
                         "-nowarn",
-                        "-proc:none",
+                        "-processorpath",
+                        recordBuilderProcessor(),
                         "-parameters",
                         "-d",
                         classes.toString(),
                         "-cp",
-                        libraries,
+                        libraries + ":" + recordBuilderProcessor(),
                         "@" + sources));
         if (!said.ok()) {
             throw new IOException(said.text());

@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class RollingUpgradeIT {
@@ -26,7 +28,8 @@ class RollingUpgradeIT {
 
     private static final String RELEASE_0_2_0 = "3deca429";
     private static final String RELEASE_0_3_0 = "1183d30a";
-    private static final String LAST_RELEASE = "d8bd0faf";
+    private static final String RELEASE_0_4_0 = "d8bd0faf";
+    private static final String LAST_RELEASE = "f4c041d55";
 
     @TempDir
     private Path directory;
@@ -67,9 +70,10 @@ class RollingUpgradeIT {
         upgradeFrom(LAST_RELEASE);
     }
 
-    @Test
-    void theServiceMovesOnceWhileAllNodesAreUpgradedFromTheReleaseBeforeTheLast() throws Exception {
-        upgradeFrom(RELEASE_0_3_0);
+    @ParameterizedTest
+    @ValueSource(strings = {RELEASE_0_3_0, RELEASE_0_4_0})
+    void theServiceMovesOnceWhileAllNodesAreUpgradedFromAnEarlierRelease(String commit) throws Exception {
+        upgradeFrom(commit);
     }
 
     private void upgradeFrom(String commit) throws Exception {

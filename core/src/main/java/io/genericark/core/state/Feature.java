@@ -124,7 +124,9 @@ public enum Feature {
     SINGLE_STATE_EVENT(8),
     /** Diagnostics and refusals keep their templates in the log, in its snapshots and in the replies of a node. */
     PROBLEM_TEMPLATES(8),
-    ;
+
+// 0.6.0
+;
 
     private final int level;
 
