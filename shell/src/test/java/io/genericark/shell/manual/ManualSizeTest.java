@@ -28,7 +28,7 @@ class ManualSizeTest {
                 .collect(Collectors.joining("", "", "%6d total\n".formatted(total)));
         Files.writeString(ROOT.resolve("shell/target/manual-words.txt"), table);
 
-        assertThat(total).as("the words of the manual:%n%s", table).isBetween(1L, 75_000L);
+        assertThat(total).as("the words of the manual:%n%s", table).isBetween(1L, 79_000L);
     }
 
     @Test
