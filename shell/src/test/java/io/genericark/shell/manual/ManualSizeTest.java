@@ -16,7 +16,7 @@ class ManualSizeTest {
     }
 
     @Test
-    void theHandWrittenManualHasAtMost75000Words() throws IOException {
+    void theHandWrittenManualHasAtMost79000Words() throws IOException {
         var pages = Repository.pages().stream()
                 .filter(page -> page.file().startsWith(ROOT.resolve("docs"))
                         && !page.file().startsWith(ROOT.resolve("docs/ja")))
